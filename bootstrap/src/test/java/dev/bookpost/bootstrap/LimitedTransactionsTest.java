@@ -45,9 +45,10 @@ class LimitedTransactionsTest {
 
     /** Returns the writer's state once it is waiting or has been refused. */
     private static Thread.State startWriter(Transactions limited, CompletableFuture<Boolean> released) {
-        Thread thread = Thread.ofPlatform().start(new FutureTask<Boolean>(() -> limited.callAsWriter(tx -> released.join())));
+        Thread thread =
+                Thread.ofPlatform().start(new FutureTask<Boolean>(() -> limited.callAsWriter(tx -> released.join())));
         while (Set.of(Thread.State.RUNNABLE, Thread.State.BLOCKED).contains(thread.getState())) {
-            Thread.yield();
+            Thread.onSpinWait();
         }
         return thread.getState();
     }

@@ -19,7 +19,8 @@ record PassRow(Page page, Pass pass, String resources) {
     }
 
     static PassRow of(Pages pages, Page page, Pass pass) {
-        String resources = pages.useCases().resources().getAll(pass.resourceIds()).stream().map(resource -> page.text(resource.name()))
+        String resources = pages.useCases().resources().getAll(pass.resourceIds()).stream()
+                .map(resource -> page.text(resource.name()))
                 .collect(Collectors.joining(", "));
         return new PassRow(page, pass, resources);
     }

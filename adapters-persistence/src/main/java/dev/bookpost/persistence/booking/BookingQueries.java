@@ -34,7 +34,8 @@ final class BookingQueries {
     private static final Condition OF_RESOURCE = BOOKING.RESOURCE_ID.eq(parameter(BOOKING.RESOURCE_ID));
 
     static final SqlTemplate FIND_RESOURCE = new SqlTemplate(selectResources(RESOURCE.ID.eq(parameter(RESOURCE.ID))));
-    static final SqlTemplate ALL_RESOURCES = new SqlTemplate(selectResources(DSL.noCondition()).orderBy(RESOURCE.ARCHIVED, RESOURCE.POSITION));
+    static final SqlTemplate ALL_RESOURCES =
+            new SqlTemplate(selectResources(DSL.noCondition()).orderBy(RESOURCE.ARCHIVED, RESOURCE.POSITION));
     static final SqlTemplate FIND_RESOURCES = new SqlTemplate(selectResources(RESOURCE.ID.eq(DSL.any(RESOURCE_IDS))));
 
     static final SqlTemplate INSERT = new SqlTemplate(SQL.insertInto(BOOKING).set(parameters(BOOKING.fields())));
@@ -62,7 +63,10 @@ final class BookingQueries {
 
     /** Selects the columns that {@link ResourceRows} reads. */
     static SelectConditionStep<Record> selectResources(Condition which) {
-        return SQL.select(RESOURCE.fields()).select(STUDIO.fields()).from(RESOURCE, STUDIO).where(which);
+        return SQL.select(RESOURCE.fields())
+                .select(STUDIO.fields())
+                .from(RESOURCE, STUDIO)
+                .where(which);
     }
 
     private static SqlTemplate overdue(Condition which) {

@@ -33,14 +33,17 @@ import org.jspecify.annotations.NullMarked;
 /** Reads the seats, teachers and rooms that are in use during a period, in one round trip. Each reader is used once. */
 @NullMarked
 final class OccupancyReader {
-    private static final Condition IS_BOOKED = DSL.exists(DSL.selectOne().from(BOOKING).where(BOOKING.RESOURCE_ID.eq(RESOURCE.ID), IS_LIVE, overlapsPeriod()));
+    private static final Condition IS_BOOKED = DSL.exists(
+            DSL.selectOne().from(BOOKING).where(BOOKING.RESOURCE_ID.eq(RESOURCE.ID), IS_LIVE, overlapsPeriod()));
     private static final SqlTemplate SHARED_RESOURCES = new SqlTemplate(selectResources(IS_SHARED));
-    private static final SqlTemplate BOOKED_SHARED_RESOURCES = new SqlTemplate(selectResources(IS_SHARED.and(IS_BOOKED)));
-    private static final SqlTemplate SHARED_TIMES = new SqlTemplate(SQL.selectDistinct(BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT)
-            .from(BOOKING)
-            .join(RESOURCE)
-            .on(RESOURCE.ID.eq(BOOKING.RESOURCE_ID))
-            .where(IS_SHARED, IS_LIVE, overlapsPeriod()));
+    private static final SqlTemplate BOOKED_SHARED_RESOURCES =
+            new SqlTemplate(selectResources(IS_SHARED.and(IS_BOOKED)));
+    private static final SqlTemplate SHARED_TIMES =
+            new SqlTemplate(SQL.selectDistinct(BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT)
+                    .from(BOOKING)
+                    .join(RESOURCE)
+                    .on(RESOURCE.ID.eq(BOOKING.RESOURCE_ID))
+                    .where(IS_SHARED, IS_LIVE, overlapsPeriod()));
     private static final SqlTemplate SUBSTITUTIONS = new SqlTemplate(SQL.select(TEACHER_SUBSTITUTION.fields())
             .from(TEACHER_SUBSTITUTION)
             .where(TEACHER_SUBSTITUTION.STARTS_AT.lt(TO), TEACHER_SUBSTITUTION.ENDS_AT.gt(FROM)));
@@ -63,7 +66,8 @@ final class OccupancyReader {
 
     /** Only a booking can block a class, so a class does not need the other resources' timetables. */
     Occupancy occupancyToBook(Resource resource) {
-        return read(List.of(resource), resource.isClass() ? BOOKED_SHARED_RESOURCES : SHARED_RESOURCES).getFirst();
+        return read(List.of(resource), resource.isClass() ? BOOKED_SHARED_RESOURCES : SHARED_RESOURCES)
+                .getFirst();
     }
 
     SharedSchedule sharedSchedule() {
@@ -72,7 +76,8 @@ final class OccupancyReader {
     }
 
     private List<Occupancy> read(List<Resource> resources, SqlTemplate competitors) {
-        boolean anyShared = resources.stream().anyMatch(resource -> resource.requirements().isShared());
+        boolean anyShared =
+                resources.stream().anyMatch(resource -> resource.requirements().isShared());
         HeldSeats held = new HeldSeats(db, resources, period);
         List<SqlTemplate.Call> queries = new ArrayList<>(List.of(seatsQuery(resources)));
         held.query().ifPresent(queries::add);
@@ -83,7 +88,9 @@ final class OccupancyReader {
 
         held.byResource().forEach((id, seats) -> seatsOf(id).addAll(seats));
         SharedSchedule shared = anyShared ? schedule() : SharedSchedule.EMPTY;
-        return resources.stream().map(resource -> new Occupancy(resource, List.copyOf(seatsOf(resource.id())), shared)).toList();
+        return resources.stream()
+                .map(resource -> new Occupancy(resource, List.copyOf(seatsOf(resource.id())), shared))
+                .toList();
     }
 
     private SqlTemplate.Call seatsQuery(List<Resource> resources) {
@@ -91,7 +98,8 @@ final class OccupancyReader {
         SqlTemplate.Call query = ids.length == 1
                 ? inPeriod(BookingQueries.TAKEN_OF_RESOURCE).bind(BOOKING.RESOURCE_ID, ids[0])
                 : inPeriod(BookingQueries.TAKEN).bind(RESOURCE_IDS, ids);
-        return query.onRow(row -> seatsOf(row.get(BOOKING.RESOURCE_ID)).add(new Taken(row.get(BOOKING.ID), row.get(BOOKING.UNIT), timeOf(row))));
+        return query.onRow(row -> seatsOf(row.get(BOOKING.RESOURCE_ID))
+                .add(new Taken(row.get(BOOKING.ID), row.get(BOOKING.UNIT), timeOf(row))));
     }
 
     private List<SqlTemplate.Call> scheduleQueries(SqlTemplate competitors) {
@@ -102,7 +110,9 @@ final class OccupancyReader {
     }
 
     private void addSharedTime(ResultRow row) {
-        sharedTimes.computeIfAbsent(row.get(BOOKING.RESOURCE_ID), id -> new ArrayList<>()).add(timeOf(row));
+        sharedTimes
+                .computeIfAbsent(row.get(BOOKING.RESOURCE_ID), id -> new ArrayList<>())
+                .add(timeOf(row));
     }
 
     private void addSubstitution(ResultRow row) {

@@ -39,7 +39,8 @@ record ScheduleLocks(DSLContext db) {
     private static final Field<Integer> HASH = DSL.param("hash", Integer.class);
     private static final Condition IS_THIS = RESOURCE.ID.eq(parameter(RESOURCE.ID));
     private static final Condition IS_WANTED = RESOURCE.ID.eq(DSL.any(RESOURCE_IDS));
-    private static final Condition ANY_IS_SHARED = DSL.exists(DSL.selectOne().from(RESOURCE).where(IS_WANTED, IS_SHARED));
+    private static final Condition ANY_IS_SHARED =
+            DSL.exists(DSL.selectOne().from(RESOURCE).where(IS_WANTED, IS_SHARED));
 
     private static final SqlTemplate LOCK_ROW = lockRows(IS_THIS);
     private static final SqlTemplate SHARE_SCHEDULE = new SqlTemplate(
@@ -48,7 +49,8 @@ record ScheduleLocks(DSLContext db) {
                     .where(IS_THIS, IS_SHARED));
     private static final SqlTemplate LOCK_HOURS = lockHours();
     private static final SqlTemplate LOCK_SHARED_ROWS = lockRows(IS_WANTED.or(IS_SHARED.and(ANY_IS_SHARED)));
-    private static final SqlTemplate LOCK_SCHEDULE = new SqlTemplate(SQL.select(lock(SCHEDULE, DSL.inline(0))).where(ANY_IS_SHARED));
+    private static final SqlTemplate LOCK_SCHEDULE =
+            new SqlTemplate(SQL.select(lock(SCHEDULE, DSL.inline(0))).where(ANY_IS_SHARED));
     private static final SqlTemplate LOCK_BOOKING_ID = new SqlTemplate(SQL.select(lock(BOOKING_ID, HASH)));
 
     List<Resource> lockDuring(UUID resourceId, Slot slot) {
@@ -56,7 +58,8 @@ record ScheduleLocks(DSLContext db) {
         SqlTemplate.fetchTogether(List.of(
                 LOCK_ROW.on(db).bind(RESOURCE.ID, resourceId).onRow(locked::add),
                 SHARE_SCHEDULE.on(db).bind(RESOURCE.ID, resourceId),
-                LOCK_HOURS.on(db)
+                LOCK_HOURS
+                        .on(db)
                         .bind(RESOURCE.ID, resourceId)
                         .bind(FIRST_SECOND, slot.start().getEpochSecond())
                         .bind(LAST_SECOND, slot.end().getEpochSecond() - 1)));
@@ -78,14 +81,16 @@ record ScheduleLocks(DSLContext db) {
     }
 
     private static SqlTemplate lockRows(Condition which) {
-        return new SqlTemplate(selectResources(which).orderBy(RESOURCE.ID).forNoKeyUpdate().of(RESOURCE));
+        return new SqlTemplate(
+                selectResources(which).orderBy(RESOURCE.ID).forNoKeyUpdate().of(RESOURCE));
     }
 
     /** Reads the break from the locked row. The time has not been validated yet, so its hour may not fit an integer. */
     private static SqlTemplate lockHours() {
         Field<Long> hour = DSL.field("epoch_hour", Long.class);
         Table<?> hours = DSL.table(
-                "generate_series({0} / 3600, ({1} + {2} * 60) / 3600) as epoch_hour", FIRST_SECOND, LAST_SECOND, RESOURCE.BREAK_MINUTES);
+                "generate_series({0} / 3600, ({1} + {2} * 60) / 3600) as epoch_hour",
+                FIRST_SECOND, LAST_SECOND, RESOURCE.BREAK_MINUTES);
         return new SqlTemplate(SQL.select(lock(HOUR, hour.mod(Integer.MAX_VALUE).cast(Integer.class)))
                 .from(RESOURCE, hours)
                 .where(IS_THIS, IS_SHARED)

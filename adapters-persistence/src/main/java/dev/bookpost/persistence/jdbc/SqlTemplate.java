@@ -187,7 +187,8 @@ public final class SqlTemplate {
 
     private static <T> T run(String sql, List<Call> calls, Execution<T> execution) {
         DSLContext db = calls.getFirst().db;
-        Connection connection = requireNonNull(db.configuration().connectionProvider().acquire());
+        Connection connection =
+                requireNonNull(db.configuration().connectionProvider().acquire());
         try (PreparedStatement statement = TransactionSettings.prepare(db, connection, sql)) {
             int index = 1;
             for (Call call : calls) {

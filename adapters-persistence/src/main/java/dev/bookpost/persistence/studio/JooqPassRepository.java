@@ -24,7 +24,8 @@ import org.jspecify.annotations.NullMarked;
 record JooqPassRepository(DSLContext db) implements PassRepository {
     static final Field<Integer> USED = used(MEMBER_PASS).as("used");
 
-    private static final SqlTemplate OF_MEMBER = new SqlTemplate(select(SqlTemplate.SQL, MEMBER_PASS.MEMBER_ID.eq(SqlTemplate.parameter(MEMBER_PASS.MEMBER_ID))));
+    private static final SqlTemplate OF_MEMBER = new SqlTemplate(
+            select(SqlTemplate.SQL, MEMBER_PASS.MEMBER_ID.eq(SqlTemplate.parameter(MEMBER_PASS.MEMBER_ID))));
 
     /** Counts the visits that are charged to a pass. */
     static Field<Integer> used(MemberPass pass) {
@@ -54,12 +55,16 @@ record JooqPassRepository(DSLContext db) implements PassRepository {
 
     @Override
     public List<Pass> of(UUID memberId) {
-        return OF_MEMBER.on(db).bind(MEMBER_PASS.MEMBER_ID, memberId).fetch(row -> toPass(row.into(new MemberPassRecord()), row.get(USED)));
+        return OF_MEMBER
+                .on(db)
+                .bind(MEMBER_PASS.MEMBER_ID, memberId)
+                .fetch(row -> toPass(row.into(new MemberPassRecord()), row.get(USED)));
     }
 
     @Override
     public List<Pass> ofAll(Collection<UUID> memberIds) {
-        return select(db, MEMBER_PASS.MEMBER_ID.eq(DSL.any(memberIds.toArray(UUID[]::new)))).fetch(JooqPassRepository::toPass);
+        return select(db, MEMBER_PASS.MEMBER_ID.eq(DSL.any(memberIds.toArray(UUID[]::new))))
+                .fetch(JooqPassRepository::toPass);
     }
 
     private static Select<Record> select(DSLContext db, Condition condition) {

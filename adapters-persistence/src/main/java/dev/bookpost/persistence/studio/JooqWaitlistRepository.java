@@ -34,8 +34,10 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
     private static final Field<Integer> POSITION = position();
     private static final Field<Instant> FROM = DSL.param("from", Instant.class);
     private static final Field<Instant> TO = DSL.param("to", Instant.class);
-    private static final SqlTemplate OVERLAPPING_OF_RESOURCE = overlapping(WAITLIST_ENTRY.RESOURCE_ID.eq(SqlTemplate.parameter(WAITLIST_ENTRY.RESOURCE_ID)));
-    private static final SqlTemplate OVERLAPPING_OF_SHARED = overlapping(RESOURCE.TEACHER.ne("").or(RESOURCE.ROOM.ne("")));
+    private static final SqlTemplate OVERLAPPING_OF_RESOURCE =
+            overlapping(WAITLIST_ENTRY.RESOURCE_ID.eq(SqlTemplate.parameter(WAITLIST_ENTRY.RESOURCE_ID)));
+    private static final SqlTemplate OVERLAPPING_OF_SHARED =
+            overlapping(RESOURCE.TEACHER.ne("").or(RESOURCE.ROOM.ne("")));
 
     @Override
     public WaitlistEntry add(UUID resourceId, UUID memberId, Slot slot, String note) {
@@ -68,8 +70,10 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
 
     /** The subqueries hide the period from the planner, which would otherwise plan each call again. */
     private static SqlTemplate overlapping(Condition resources) {
-        Field<Instant> freeAgainAt = DSL.field("{0} + {1} * interval '1 minute'", Instant.class, WAITLIST_ENTRY.ENDS_AT, RESOURCE.BREAK_MINUTES);
-        return new SqlTemplate(SqlTemplate.SQL.select(WAITLIST_ENTRY.fields())
+        Field<Instant> freeAgainAt = DSL.field(
+                "{0} + {1} * interval '1 minute'", Instant.class, WAITLIST_ENTRY.ENDS_AT, RESOURCE.BREAK_MINUTES);
+        return new SqlTemplate(SqlTemplate.SQL
+                .select(WAITLIST_ENTRY.fields())
                 .select(POSITION)
                 .from(WAITLIST_ENTRY)
                 .join(RESOURCE)

@@ -31,10 +31,10 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
 
     @Internal
     public BookingView markAndView(Member actor, UUID id, @Nullable Attendance attendance) {
-return mark(actor, id, attendance, Projection.VIEW);
-}
+        return mark(actor, id, attendance, Projection.VIEW);
+    }
 
-private <R> R mark(Member actor, UUID id, @Nullable Attendance attendance, Projection<R> result) {
+    private <R> R mark(Member actor, UUID id, @Nullable Attendance attendance, Projection<R> result) {
         return change(actor, id, result, (locks, booking) -> {
             if (!booking.takesAttendance(clock.instant())) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.attendance");
@@ -52,10 +52,10 @@ private <R> R mark(Member actor, UUID id, @Nullable Attendance attendance, Proje
 
     @Internal
     public BookingView waiveAndView(Member actor, UUID id) {
-return waive(actor, id, Projection.VIEW);
-}
+        return waive(actor, id, Projection.VIEW);
+    }
 
-private <R> R waive(Member actor, UUID id, Projection<R> result) {
+    private <R> R waive(Member actor, UUID id, Projection<R> result) {
         return change(actor, id, result, (locks, booking) -> {
             if (!booking.details().canBeWaived() && !booking.details().waived()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.waive");
@@ -64,7 +64,8 @@ private <R> R waive(Member actor, UUID id, Projection<R> result) {
         });
     }
 
-    private <R> R change(Member actor, UUID id, Projection<R> result, BiFunction<BookingLocks, Booking, Booking> change) {
+    private <R> R change(
+            Member actor, UUID id, Projection<R> result, BiFunction<BookingLocks, Booking, Booking> change) {
         Access.toRunDesk(actor);
         return transactions.call(tx -> {
             Booking found = Bookings.visible(tx, actor, id);

@@ -38,11 +38,12 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             @Nullable String reason,
             @Nullable Integer seen,
             boolean memberAsked,
-            boolean excuse, Projection<R> result) {
+            boolean excuse,
+            Projection<R> result) {
         Access.toBook(actor, actor.id());
         String cleanReason = Bookings.cleanReason(reason);
         return transactions.callAsWriter(tx -> {
-Booking found = Bookings.visible(tx, actor, id);
+            Booking found = Bookings.visible(tx, actor, id);
             BookingLocks locks = lifecycle().lockFor(tx, List.of(found));
             Booking booking = lock(locks, found, seen);
             if (booking.state().status() == Status.CANCELLED) {
@@ -73,7 +74,14 @@ Booking found = Bookings.visible(tx, actor, id);
         });
     }
 
-    <R> R reschedule(Member actor, UUID id, Slot slot, BookingWindow window, @Nullable Integer seen, boolean allowOverlap, Projection<R> result) {
+    <R> R reschedule(
+            Member actor,
+            UUID id,
+            Slot slot,
+            BookingWindow window,
+            @Nullable Integer seen,
+            boolean allowOverlap,
+            Projection<R> result) {
         Access.toBook(actor, actor.id());
         TimeChecks.checkOverride(actor, window);
         return checks().takeTime(slot, tx -> {
@@ -103,9 +111,9 @@ Booking found = Bookings.visible(tx, actor, id);
             }
             Member member = locks.member(booking.memberId());
             if (!allowOverlap) {
-TimeChecks.refuseOverlap(tx.bookings().findAhead(member.id(), clock.instant()), slot, id);
-}
-int unit = checks().unitFor(locks, actor, resource, slot, id);
+                TimeChecks.refuseOverlap(tx.bookings().findAhead(member.id(), clock.instant()), slot, id);
+            }
+            int unit = checks().unitFor(locks, actor, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
             BookingEvent move = new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved));
             return result.of(locks, lifecycle().apply(locks, move));
@@ -124,7 +132,9 @@ int unit = checks().unitFor(locks, actor, resource, slot, id);
             new PassExtension(locks.tx()).keepUsable(before, policy.resource());
         }
         if (before.state().status() == Status.CONFIRMED && moved.state().status() == Status.PENDING) {
-            StudioRepositories.of(locks.tx()).terms().recordReleased(before.id(), before.slot().start());
+            StudioRepositories.of(locks.tx())
+                    .terms()
+                    .recordReleased(before.id(), before.slot().start());
         }
         facts.unmark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
         facts.unmark(before.id(), BookingTerms.Mark.RETAKEN);

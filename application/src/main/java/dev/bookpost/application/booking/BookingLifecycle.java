@@ -103,7 +103,9 @@ public final class BookingLifecycle {
     BookingLocks lockToBookAt(Transaction tx, UUID resourceId, Slot slot, List<UUID> memberIds) {
         if (!hourLocks
                 || slot.length().compareTo(LONGEST_WITH_HOUR_LOCKS) > 0
-                || !tx.bookings().findOverdue(resourceId, clock.instant(), MAX_EXPIRED_AT_ONCE).isEmpty()) {
+                || !tx.bookings()
+                        .findOverdue(resourceId, clock.instant(), MAX_EXPIRED_AT_ONCE)
+                        .isEmpty()) {
             return lockToBook(tx, resourceId, memberIds);
         }
         BookingLocks locks = new BookingLocks(tx, this);
@@ -249,9 +251,13 @@ public final class BookingLifecycle {
     @Internal
     public Eligibility eligibilityOf(Transaction tx, UUID memberId) {
         List<Booking> ahead = tx.bookings().findAhead(memberId, now());
-        List<Eligibility> rules = listeners.stream().map(listener -> listener.eligibilityOf(tx, memberId)).toList();
+        List<Eligibility> rules = listeners.stream()
+                .map(listener -> listener.eligibilityOf(tx, memberId))
+                .toList();
         return (resource, slot) -> Seats.objectionFrom(ahead, Role.MEMBER, resource, slot)
-                .or(() -> rules.stream().flatMap(rule -> rule.objectionTo(resource, slot).stream()).findFirst());
+                .or(() -> rules.stream()
+                        .flatMap(rule -> rule.objectionTo(resource, slot).stream())
+                        .findFirst());
     }
 
     Instant now() {
@@ -271,10 +277,9 @@ public final class BookingLifecycle {
     Booking decide(BookingLocks locks, Booking booking, BookingState outcome) {
         Instant now = outcome.fixedAt();
         Resource resource = locks.resource(booking.resourceId());
-        List<Booking> dates = locks.facts()
-                .requestOf(booking, resource, now).stream()
-                        .filter(date -> date.isOverdue(now) == booking.isOverdue(now))
-                        .toList();
+        List<Booking> dates = locks.facts().requestOf(booking, resource, now).stream()
+                .filter(date -> date.isOverdue(now) == booking.isOverdue(now))
+                .toList();
         if (dates.size() == 1 || locks.isErased(booking.memberId())) {
             return changeStatus(locks, booking, outcome);
         }

@@ -152,7 +152,8 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
     }
 
     private static void send(NewMail email, BookingEvent event, BookingLocks locks) {
-        new BookingEmails(locks.facts()).sendUpdate(email, locks.policyAfter(event), event instanceof BookingEvent.Moved);
+        new BookingEmails(locks.facts())
+                .sendUpdate(email, locks.policyAfter(event), event instanceof BookingEvent.Moved);
     }
 
     private void announce(BookingLocks locks, BookingEvent event, @Nullable Slot movedFrom) {

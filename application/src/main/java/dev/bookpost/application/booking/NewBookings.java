@@ -49,8 +49,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                                         .isPresent());
     }
 
-    private BookingResult book(
-            UUID callerId, Member actor, Wish wish, Options options, UUID id, String note) {
+    private BookingResult book(UUID callerId, Member actor, Wish wish, Options options, UUID id, String note) {
         return checks().takeTime(wish.slot(), tx -> {
             BookingLocks locks = lock(tx, callerId, wish, id);
             Resource resource = TimeChecks.asOffered(locks.resource(wish.resourceId()), actor, options.window());
@@ -71,11 +70,13 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
             Instant now = clock.instant();
             checks().checkTime(resource, wish.slot(), options.window());
             // Staff have no limits, so they need the member's other bookings only to rule out an overlap.
-List<Booking> ahead = actor.role().runsDesk() && options.allowOverlap() ? List.of() : tx.bookings().findAhead(member.id(), now);
-if (!options.allowOverlap()) {
-TimeChecks.refuseOverlap(ahead, wish.slot(), id);
-}
-int unit = checks().unitFor(locks, actor, resource, wish.slot(), id);
+            List<Booking> ahead = actor.role().runsDesk() && options.allowOverlap()
+                    ? List.of()
+                    : tx.bookings().findAhead(member.id(), now);
+            if (!options.allowOverlap()) {
+                TimeChecks.refuseOverlap(ahead, wish.slot(), id);
+            }
+            int unit = checks().unitFor(locks, actor, resource, wish.slot(), id);
             BookingState state = approvals.stateOfNew(ahead, resource, wish.slot(), member, actor);
             Booking booking =
                     new Booking(id, resource.id(), unit, member.id(), note, wish.slot(), state, request, 0, now);
@@ -83,10 +84,10 @@ int unit = checks().unitFor(locks, actor, resource, wish.slot(), id);
                 locks.holdForAddress(id);
             }
             if (options.singleVisit()) {
-issueVisitIfNeeded(tx, member, resource, wish.slot());
-}
+                issueVisitIfNeeded(tx, member, resource, wish.slot());
+            }
             Booking added = lifecycle().apply(locks, new BookingEvent.Created(booking, wish.confirm()));
-return new BookingResult(locks.view(added), false);
+            return new BookingResult(locks.view(added), false);
         });
     }
 
@@ -98,13 +99,15 @@ return new BookingResult(locks.view(added), false);
     }
 
     private void issueVisitIfNeeded(Transaction tx, Member member, Resource resource, Slot slot) {
-if (lifecycle().objectionTo(tx, member.id(), resource, slot).equals(Optional.of(Code.PASS_REQUIRED))) {
-// Unrestricted, so that it is still usable if the booking is moved or the studio cancels it.
-StudioRepositories.of(tx).passes().add(new Pass(UUID.randomUUID(), member.id(), 1, 1, null, null, List.of(), false));
-}
-}
+        if (lifecycle().objectionTo(tx, member.id(), resource, slot).equals(Optional.of(Code.PASS_REQUIRED))) {
+            // Unrestricted, so that it is still usable if the booking is moved or the studio cancels it.
+            StudioRepositories.of(tx)
+                    .passes()
+                    .add(new Pass(UUID.randomUUID(), member.id(), 1, 1, null, null, List.of(), false));
+        }
+    }
 
-private TimeChecks checks() {
+    private TimeChecks checks() {
         return new TimeChecks(transactions, lifecycle(), clock);
     }
 

@@ -40,7 +40,8 @@ public final class Seats {
     }
     /** Returns the first rule that the request breaks. {@code SLOT_TAKEN} means that it breaks no other. */
     public Optional<Code> objectionTo(SeatRequest request) {
-        return objectionTo(request, locks.resource(request.resourceId()), () -> isFree(request.resourceId(), request.slot()));
+        return objectionTo(
+                request, locks.resource(request.resourceId()), () -> isFree(request.resourceId(), request.slot()));
     }
 
     /** Like {@link #objectionTo(SeatRequest)}, with an {@link #occupancy} that the caller has read. It only reads, so it needs no lock. */
@@ -73,7 +74,9 @@ public final class Seats {
         if (ahead.stream().anyMatch(booking -> booking.slot().overlaps(slot))) {
             return Optional.of(Code.ALREADY_BOOKED);
         }
-        return !actor.runsDesk() && Approvals.isAtLimit(ahead, resource) ? Optional.of(Code.TOO_MANY_BOOKINGS) : Optional.empty();
+        return !actor.runsDesk() && Approvals.isAtLimit(ahead, resource)
+                ? Optional.of(Code.TOO_MANY_BOOKINGS)
+                : Optional.empty();
     }
     /** Whether there is a seat, and the teacher and room are available. */
     public boolean isFree(UUID resourceId, Slot slot) {
@@ -97,8 +100,10 @@ public final class Seats {
     }
 
     @Internal
-    public Booking take(SeatRequest request, Occupancy occupancy, String note, BookingState state, BookingDetails details) {
-        return lifecycle.apply(locks, new BookingEvent.Created(newBooking(request, occupancy, note, state, details), false));
+    public Booking take(
+            SeatRequest request, Occupancy occupancy, String note, BookingState state, BookingDetails details) {
+        return lifecycle.apply(
+                locks, new BookingEvent.Created(newBooking(request, occupancy, note, state, details), false));
     }
 
     /** Books a request that passed {@link #objectionTo}, and tells the member that it came from the waitlist. */
@@ -110,14 +115,14 @@ public final class Seats {
     public Booking takeFromWaitlist(SeatRequest request, Occupancy occupancy, String note) {
         BookingState state = initialState(request.actor(), request.resourceId(), request.slot());
         return lifecycle.apply(
-                locks, new BookingEvent.Created(newBooking(request, occupancy, note, state, BookingDetails.NONE), true, true));
+                locks,
+                new BookingEvent.Created(newBooking(request, occupancy, note, state, BookingDetails.NONE), true, true));
     }
 
-    private Booking newBooking(SeatRequest request, Occupancy occupancy, String note, BookingState state, BookingDetails details) {
+    private Booking newBooking(
+            SeatRequest request, Occupancy occupancy, String note, BookingState state, BookingDetails details) {
         UUID id = UUID.randomUUID();
-        int unit = lifecycle
-                .findUnit(locks, occupancy, request.slot(), id)
-                .orElseThrow();
+        int unit = lifecycle.findUnit(locks, occupancy, request.slot(), id).orElseThrow();
         return new Booking(
                 id,
                 request.resourceId(),

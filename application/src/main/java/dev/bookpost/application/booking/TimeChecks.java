@@ -51,7 +51,8 @@ record TimeChecks(Transactions transactions, BookingLifecycle lifecycle, Clock c
 
     /** Refuses a time that overlaps another of the member's upcoming bookings. They must be read under the member's lock. */
     static void refuseOverlap(List<Booking> ahead, Slot slot, UUID bookingId) {
-        if (ahead.stream().anyMatch(other -> !other.id().equals(bookingId) && other.slot().overlaps(slot))) {
+        if (ahead.stream()
+                .anyMatch(other -> !other.id().equals(bookingId) && other.slot().overlaps(slot))) {
             throw new Refusal(Code.ALREADY_BOOKED);
         }
     }

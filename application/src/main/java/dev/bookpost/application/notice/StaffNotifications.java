@@ -25,7 +25,9 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
             if (booking.details().movedLate() && !moved.before().details().movedLate()) {
                 send(NotificationTopic.LATE_CANCELLATIONS, Notice.STAFF_LATE_MOVE, moved.before(), locks);
             }
-        } else if (booking.state().status() == Status.CONFIRMED && !subscribers(NotificationTopic.BOOKINGS, locks).isEmpty() && !continuesSeries(booking, locks)) {
+        } else if (booking.state().status() == Status.CONFIRMED
+                && !subscribers(NotificationTopic.BOOKINGS, locks).isEmpty()
+                && !continuesSeries(booking, locks)) {
             send(NotificationTopic.BOOKINGS, Notice.STAFF_BOOKING, booking, locks);
         } else if (booking.details().cancelledLate() && !booking.details().waived()) {
             send(NotificationTopic.LATE_CANCELLATIONS, Notice.STAFF_LATE_CANCELLATION, booking, locks);
@@ -70,7 +72,8 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
         Resource resource = locks.resource(booking.resourceId());
         for (Member staff : subscribers(NotificationTopic.APPROVAL_REQUESTS, locks)) {
             if (!staff.email().equals(standard.operators())) {
-                new BookingEmails(locks.facts()).requestApproval(dates, resource, member, staff.email(), staff.locale());
+                new BookingEmails(locks.facts())
+                        .requestApproval(dates, resource, member, staff.email(), staff.locale());
             }
         }
     }

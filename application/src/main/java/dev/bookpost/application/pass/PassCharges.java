@@ -48,8 +48,7 @@ public record PassCharges() implements BookingListener {
 
     private static BookingDetails charge(Booking booking, Resource resource, boolean moved, BookingLocks locks) {
         BookingDetails details = booking.details();
-        Optional<Booking> paid =
-                locks.facts().lateCancellation(booking.memberId(), resource, booking.slot());
+        Optional<Booking> paid = locks.facts().lateCancellation(booking.memberId(), resource, booking.slot());
         if (paid.isPresent()) {
             locks.seats().retake(locks.lock(paid.get()), booking.id());
             BookingDetails charged = details.withPass(paid.get().details().passId());
@@ -57,8 +56,7 @@ public record PassCharges() implements BookingListener {
         }
         if (moved
                 && details.passId() != null
-                && locks.facts().terms(booking.id())
-                        .has(BookingTerms.Mark.MOVED_BY_STUDIO)) {
+                && locks.facts().terms(booking.id()).has(BookingTerms.Mark.MOVED_BY_STUDIO)) {
             return details; // it stays on its pass, even past the last day
         }
         return covering(locks.tx(), booking.memberId(), resource, booking.slot())
@@ -88,9 +86,7 @@ public record PassCharges() implements BookingListener {
         BookingState state = changed.booking().state();
         return state.cancelledBy() == BookingState.Actor.OPERATOR
                 || (state.failure() != null && !waitedForMember(changed, resource, locks))
-                || locks.facts()
-                        .policy(changed.booking(), resource)
-                        .isChangedByStudio();
+                || locks.facts().policy(changed.booking(), resource).isChangedByStudio();
     }
 
     /** An offer waits for the member's answer. Without manual approval, a request waits for their address. */
@@ -103,7 +99,9 @@ public record PassCharges() implements BookingListener {
 
     @Override
     public Optional<Code> objectionTo(Transaction tx, UUID memberId, Resource resource, Slot slot) {
-        return resource.requirements().pass() ? eligibilityOf(tx, memberId).objectionTo(resource, slot) : Optional.empty();
+        return resource.requirements().pass()
+                ? eligibilityOf(tx, memberId).objectionTo(resource, slot)
+                : Optional.empty();
     }
 
     @Internal
@@ -111,7 +109,8 @@ public record PassCharges() implements BookingListener {
     public Eligibility eligibilityOf(Transaction tx, UUID memberId) {
         List<Pass> passes = StudioRepositories.of(tx).passes().of(memberId);
         return (resource, slot) -> {
-            boolean missing = resource.requirements().pass() && new BookingFacts(tx).usablePass(passes, resource, slot).isEmpty();
+            boolean missing = resource.requirements().pass()
+                    && new BookingFacts(tx).usablePass(passes, resource, slot).isEmpty();
             return missing ? Optional.of(Code.PASS_REQUIRED) : Optional.empty();
         };
     }

@@ -64,7 +64,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
                 .unless(weeks >= 1 && weeks <= MAX_WEEKS, "weeks", "fault.weeks|" + MAX_WEEKS)
                 .refuse();
         return transactions.callAsWriter(tx -> {
-BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), List.of(first.memberId()));
+            BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), List.of(first.memberId()));
             BookedSeries series = bookAvailable(locks, first, weeks);
             if (series.bookings().isEmpty()
                     || (!skipConflicts && !series.skipped().isEmpty())) {
@@ -75,7 +75,8 @@ BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), Li
             if (series.bookings().getFirst().state().status() == Status.PENDING) {
                 locks.seats().requestApproval(series.bookings());
             }
-            return new SeriesResult(series, series.bookings().stream().map(locks::view).toList());
+            return new SeriesResult(
+                    series, series.bookings().stream().map(locks::view).toList());
         });
     }
 
@@ -104,8 +105,9 @@ BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), Li
             SeatRequest request = new SeatRequest(first.actor(), member.id(), first.resourceId(), slot, first.window());
             boolean skippedByClockChange = !start.toLocalTime().equals(firstStart.toLocalTime());
             Occupancy occupancy = seats.occupancy(first.resourceId(), slot);
-Optional<Code> objection =
-                    skippedByClockChange ? Optional.of(Code.OFF_GRID) : WaitlistPriority.objectionTo(locks, request, occupancy);
+            Optional<Code> objection = skippedByClockChange
+                    ? Optional.of(Code.OFF_GRID)
+                    : WaitlistPriority.objectionTo(locks, request, occupancy);
             if (objection.isPresent()) {
                 conflicts.add(new Conflict(start.toLocalDate(), slot, objection.get()));
             } else {
@@ -126,21 +128,32 @@ Optional<Code> objection =
     @Internal
     public List<BookingView> cancelFromAndView(
             Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked) {
-        return cancelFrom(actor, bookingId, typedReason, memberAsked, false, (tx, dates) -> BookingView.read(tx, dates, clock.instant()));
+        return cancelFrom(
+                actor,
+                bookingId,
+                typedReason,
+                memberAsked,
+                false,
+                (tx, dates) -> BookingView.read(tx, dates, clock.instant()));
     }
 
     /** Like {@link #cancelFrom} at the member's request, but excuses the dates that are late. */
     public List<Booking> cancelFromExcused(Member actor, UUID bookingId, @Nullable String typedReason) {
         Access.toRunDesk(actor);
         return cancelFrom(actor, bookingId, typedReason, true, true, (tx, dates) -> List.copyOf(dates));
-}
+    }
 
-private <R> R cancelFrom(
-            Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked, boolean excused, BiFunction<Transaction, List<Booking>, R> result) {
+    private <R> R cancelFrom(
+            Member actor,
+            UUID bookingId,
+            @Nullable String typedReason,
+            boolean memberAsked,
+            boolean excused,
+            BiFunction<Transaction, List<Booking>, R> result) {
         Access.toBook(actor, actor.id());
         String reason = Bookings.cleanReason(typedReason);
         return transactions.callAsWriter(tx -> {
-Booking found = Bookings.visible(tx, actor, bookingId);
+            Booking found = Bookings.visible(tx, actor, bookingId);
             BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
             Resource resource = locks.resource(found.resourceId());
             Cancellation cancellation =
@@ -159,7 +172,8 @@ Booking found = Bookings.visible(tx, actor, bookingId);
                                 : locks.seats().changeStatusQuietly(prepared, cancellation.state()));
             }
             if (!cancelled.isEmpty()) {
-                new SeriesEmails(locks.facts()).send(cancelled, resource, locks.member(found.memberId()), cancellation.byDesk());
+                new SeriesEmails(locks.facts())
+                        .send(cancelled, resource, locks.member(found.memberId()), cancellation.byDesk());
             }
             return result.apply(tx, cancelled);
         });

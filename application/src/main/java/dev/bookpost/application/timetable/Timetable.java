@@ -176,7 +176,8 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
     }
 
     private static Stream<OffScheduleTime> bookedTimes(Transaction tx, Slot period) {
-        Map<UUID, Map<Slot, Integer>> booked = tx.bookings().countLiveByResource(new Filter(null, null, null, period.start(), period.end()));
+        Map<UUID, Map<Slot, Integer>> booked =
+                tx.bookings().countLiveByResource(new Filter(null, null, null, period.start(), period.end()));
         return tx.resources().all().stream()
                 .flatMap(resource -> booked.getOrDefault(resource.id(), Map.of()).entrySet().stream()
                         .map(time -> new OffScheduleTime(resource, time.getKey(), time.getValue())));

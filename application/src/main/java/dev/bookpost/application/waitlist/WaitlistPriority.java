@@ -45,7 +45,9 @@ public record WaitlistPriority() implements BookingListener {
             if (isReserved(locks, seat, entries)) {
                 throw Refusal.because(Code.SLOT_TAKEN, "fault.waitlist.reserved");
             }
-            entries.stream().map(Waiting::entry).filter(seat::fulfils)
+            entries.stream()
+                    .map(Waiting::entry)
+                    .filter(seat::fulfils)
                     .forEach(entry -> waitlist(locks).remove(entry.id()));
         }
         return booking.details();
@@ -69,7 +71,8 @@ public record WaitlistPriority() implements BookingListener {
     }
 
     private static Optional<Code> objectionIfReserved(BookingLocks locks, Seats.SeatRequest request) {
-        WantedSeat seat = new WantedSeat(null, request.memberId(), locks.resource(request.resourceId()), request.slot());
+        WantedSeat seat =
+                new WantedSeat(null, request.memberId(), locks.resource(request.resourceId()), request.slot());
         return isReserved(locks, seat, overlapping(locks, seat)) ? Optional.of(Code.SLOT_TAKEN) : Optional.empty();
     }
 
@@ -96,16 +99,23 @@ public record WaitlistPriority() implements BookingListener {
     private static List<Waiting> overlapping(BookingLocks locks, WantedSeat seat) {
         Set<UUID> locked = locks.resourceIds();
         List<WaitlistEntry> entries = waitlist(locks).competingWith(seat.resource(), seat.period(), locked);
-        Function<UUID, Resource> unlocked = locks.tx().resources().getAll(entries.stream().map(WaitlistEntry::resourceId).filter(id -> !locked.contains(id)));
+        Function<UUID, Resource> unlocked = locks.tx()
+                .resources()
+                .getAll(entries.stream().map(WaitlistEntry::resourceId).filter(id -> !locked.contains(id)));
         return entries.stream()
-                .map(entry -> new Waiting(entry, locked.contains(entry.resourceId()) ? locks.resource(entry.resourceId()) : unlocked.apply(entry.resourceId())))
+                .map(entry -> new Waiting(
+                        entry,
+                        locked.contains(entry.resourceId())
+                                ? locks.resource(entry.resourceId())
+                                : unlocked.apply(entry.resourceId())))
                 .filter(waiting -> waiting.period().overlaps(seat.period()))
                 .toList();
     }
 
     private static boolean isReserved(BookingLocks locks, WantedSeat seat, List<Waiting> entries) {
-        List<Waiting> ahead =
-                entries.stream().takeWhile(waiting -> !seat.fulfils(waiting.entry())).toList();
+        List<Waiting> ahead = entries.stream()
+                .takeWhile(waiting -> !seat.fulfils(waiting.entry()))
+                .toList();
         if (ahead.isEmpty()) {
             return false;
         }
@@ -132,15 +142,13 @@ public record WaitlistPriority() implements BookingListener {
 
     /** This only reads, so the waiting member and resource do not have to be locked. */
     private static boolean canBePromoted(BookingLocks locks, Waiting waiting) {
-WaitlistEntry entry = waiting.entry();
-Occupancy occupancy = locks.facts().occupancy(waiting.resource(), entry.slot());
+        WaitlistEntry entry = waiting.entry();
+        Occupancy occupancy = locks.facts().occupancy(waiting.resource(), entry.slot());
         Member member = locks.tx().members().get(entry.memberId());
         return locks.seats()
                 .objectionTo(WaitlistPromotion.requestFor(entry, member), occupancy)
                 .isEmpty();
     }
-
-    
 
     private static WaitlistRepository waitlist(BookingLocks locks) {
         return StudioRepositories.of(locks.tx()).waitlists();

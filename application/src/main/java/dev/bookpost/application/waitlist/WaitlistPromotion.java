@@ -134,14 +134,16 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
         }
         Instant until =
                 Collections.min(List.of(now.plus(OFFER_TIME), entry.slot().start()));
-        Booking offer = seats.take(request, occupancy, entry.note(), BookingState.pending(until, now), BookingDetails.OFFER);
+        Booking offer =
+                seats.take(request, occupancy, entry.note(), BookingState.pending(until, now), BookingDetails.OFFER);
         if (member.hasEmail()) {
             locks.tx().outbox().add(offerEmail(offer, resource, member, until, locks.facts()));
         }
     }
 
     /** The text's one argument is the deadline, so the teacher is named beside the resource. */
-    private static NewMail offerEmail(Booking offer, Resource resource, Member member, Instant until, BookingFacts facts) {
+    private static NewMail offerEmail(
+            Booking offer, Resource resource, Member member, Instant until, BookingFacts facts) {
         Locale locale = member.locale();
         ZoneId zone = resource.rules().zone();
         String teacher = facts.teacher(resource, offer.slot());

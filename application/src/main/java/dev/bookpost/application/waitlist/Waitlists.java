@@ -61,7 +61,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         }
         String note = cleanNote(typedNote);
         return transactions.callAsWriter(tx -> {
-lockToJoin(tx, memberId, resourceId, slot);
+            lockToJoin(tx, memberId, resourceId, slot);
             WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
             WaitlistEntry entry = waitlist.add(resourceId, memberId, slot, note);
             if (entry.position() > MAX_PER_TIME
@@ -82,12 +82,12 @@ lockToJoin(tx, memberId, resourceId, slot);
         Access.toBook(member, member.id());
         WaitlistRequest request = new WaitlistRequest(resourceId, slot, cleanNote(typedNote));
         transactions.callAsWriter(tx -> {
-lockToJoin(tx, member.id(), resourceId, slot);
+            lockToJoin(tx, member.id(), resourceId, slot);
             StudioRepositories.of(tx)
                     .waitlistRequests()
                     .orElseThrow(() -> new Refusal(Code.EMAIL_UNCONFIRMED))
                     .save(member.id(), request);
-return request;
+            return request;
         });
     }
 
@@ -100,8 +100,10 @@ return request;
         BookingLocks locks = approvals.lifecycle().lockToBook(tx, resourceId, List.of(memberId));
         Member member = locks.member(memberId).withRole(Role.MEMBER);
         Occupancy occupancy = locks.seats().occupancy(resourceId, slot);
-Code objection = WaitlistPriority.objectionTo(
-                        locks, new Seats.SeatRequest(member, memberId, resourceId, slot, BookingWindow.ENFORCED), occupancy)
+        Code objection = WaitlistPriority.objectionTo(
+                        locks,
+                        new Seats.SeatRequest(member, memberId, resourceId, slot, BookingWindow.ENFORCED),
+                        occupancy)
                 .orElseThrow(() -> Refusal.because(Code.WRONG_STATE, "fault.waitlist.free"));
         // If only the teacher or room is taken, there is nothing to wait for.
         boolean blocked = occupancy.fits(slot) && occupancy.isBlocked(slot);
@@ -114,7 +116,7 @@ Code objection = WaitlistPriority.objectionTo(
     public WaitlistEntry leave(Member actor, UUID id) {
         Access.toBook(actor, actor.id());
         return transactions.callAsWriter(tx -> {
-WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
+            WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
             Refusal gone = Refusal.because(Code.NOT_FOUND, "fault.waitlist.gone");
             WaitlistEntry entry = waitlist.find(id)
                     .filter(found -> actor.role().runsDesk() || found.memberId().equals(actor.id()))
@@ -133,13 +135,13 @@ WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
 
     @Internal
     public BookingView acceptAndView(Member actor, UUID bookingId) {
-return accept(actor, bookingId, Projection.VIEW);
-}
+        return accept(actor, bookingId, Projection.VIEW);
+    }
 
-private <R> R accept(Member actor, UUID bookingId, Projection<R> result) {
+    private <R> R accept(Member actor, UUID bookingId, Projection<R> result) {
         Access.toBook(actor, actor.id());
         return transactions.callAsWriter(tx -> {
-Booking found = Bookings.visible(tx, actor, bookingId);
+            Booking found = Bookings.visible(tx, actor, bookingId);
             BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
             Booking booking = locks.lock(found);
             if (booking.state().isLive() && !booking.details().offered()) {
@@ -163,23 +165,23 @@ Booking found = Bookings.visible(tx, actor, bookingId);
             if (entries.isEmpty()) {
                 return List.of();
             }
-            Function<UUID, Resource> resources = tx.resources().getAll(entries.stream().map(WaitlistEntry::resourceId));
-Map<UUID, Member> members = StudioRepositories.of(tx)
+            Function<UUID, Resource> resources =
+                    tx.resources().getAll(entries.stream().map(WaitlistEntry::resourceId));
+            Map<UUID, Member> members = StudioRepositories.of(tx)
                     .directory()
                     .byId(entries.stream().map(WaitlistEntry::memberId).collect(Collectors.toSet()));
             return entries.stream()
                     .filter(entry -> members.containsKey(entry.memberId())) // erased since the first query
                     .sorted(Comparator.comparing(entry -> entry.slot().start()))
                     .map(entry -> new WaitingMember(
-                            entry,
-                            resources.apply(entry.resourceId()),
-                            requireNonNull(members.get(entry.memberId()))))
+                            entry, resources.apply(entry.resourceId()), requireNonNull(members.get(entry.memberId()))))
                     .toList();
         });
     }
     /** Returns why someone from {@link #list} would be skipped if a seat became free now. */
     public Optional<Code> obstacle(WaitingMember waiting) {
-        return Optional.ofNullable(obstacles(List.of(waiting)).get(waiting.entry().id()));
+        return Optional.ofNullable(
+                obstacles(List.of(waiting)).get(waiting.entry().id()));
     }
 
     /** Returns the {@link #obstacle} of each entry that has one, by the entry's id. */
@@ -189,7 +191,8 @@ Map<UUID, Member> members = StudioRepositories.of(tx)
             Map<UUID, Eligibility> byMember = new HashMap<>();
             Map<UUID, Code> obstacles = new HashMap<>();
             for (WaitingMember row : waiting) {
-                byMember.computeIfAbsent(row.member().id(), id -> approvals.lifecycle().eligibilityOf(tx, id))
+                byMember.computeIfAbsent(
+                                row.member().id(), id -> approvals.lifecycle().eligibilityOf(tx, id))
                         .objectionTo(row.resource(), row.entry().slot())
                         .ifPresent(code -> obstacles.put(row.entry().id(), code));
             }

@@ -42,13 +42,16 @@ final class StudioBench {
         try (StudioRush studio = new StudioRush(new Installation(run), distance, run.size(MEMBERS))) {
             compare(run, studio, distance);
             addProcess(run, studio);
-            measure(run, List.of(
-                    new Row("Sessions, two processes", studio, Mode.SESSIONS),
-                    new Row("Token, two processes", studio, Mode.TOKEN)));
+            measure(
+                    run,
+                    List.of(
+                            new Row("Sessions, two processes", studio, Mode.SESSIONS),
+                            new Row("Token, two processes", studio, Mode.TOKEN)));
         }
     }
 
-    private static void compare(BenchRun run, StudioRush studio, Duration distance) throws IOException, ExecutionException, InterruptedException {
+    private static void compare(BenchRun run, StudioRush studio, Duration distance)
+            throws IOException, ExecutionException, InterruptedException {
         addProcess(run, studio);
         Row sessions = new Row("Sessions", studio, Mode.SESSIONS);
         Row token = new Row("Token", studio, Mode.TOKEN);
@@ -65,7 +68,10 @@ final class StudioBench {
                         .toList();
                 measure(run, pairs);
                 for (int i = 0; i < pairs.size(); i += 2) {
-                    run.reportRatio(pairs.get(i).name() + ": rate / the baseline's", pairs.get(i).rates(), pairs.get(i + 1).rates());
+                    run.reportRatio(
+                            pairs.get(i).name() + ": rate / the baseline's",
+                            pairs.get(i).rates(),
+                            pairs.get(i + 1).rates());
                 }
             }
         }
@@ -73,7 +79,8 @@ final class StudioBench {
         run.reportRatio("Token: rate / the control's", token.rates(), control.rates());
     }
 
-    private static void addProcess(BenchRun run, StudioRush studio) throws IOException, ExecutionException, InterruptedException {
+    private static void addProcess(BenchRun run, StudioRush studio)
+            throws IOException, ExecutionException, InterruptedException {
         run.progress("starting and warming up a process");
         studio.addProcess(run.size(Integer.getInteger("bench.warmup.millis", WARM_UP_MILLIS)));
     }
@@ -88,8 +95,14 @@ final class StudioBench {
         }
         for (Row row : rows) {
             run.report(row.name() + ": bookings per second", row.rates());
-            run.report(row.name() + ": time of a read / when idle", row.results().stream().map(Result::readSlowdown).toList());
-            run.report(row.name() + ": 503s in all rounds", List.of(row.results().stream().mapToDouble(Result::unavailable).sum()));
+            run.report(
+                    row.name() + ": time of a read / when idle",
+                    row.results().stream().map(Result::readSlowdown).toList());
+            run.report(
+                    row.name() + ": 503s in all rounds",
+                    List.of(row.results().stream()
+                            .mapToDouble(Result::unavailable)
+                            .sum()));
         }
     }
 }

@@ -1,7 +1,5 @@
 package dev.bookpost.bench;
 
-import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
-
 import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.token.internal.ApiToken;
@@ -62,8 +60,11 @@ final class StudioRush implements AutoCloseable {
         link = new DelayedLink(port, distance);
         databaseUrl = distance.isZero() ? url : url.replace(":" + port + "/", ":" + link.port() + "/");
         site.addMembers(memberCount);
-        members = site.sql.fetch("select md5('member' || i)::uuid from generate_series(1, ?) i", memberCount).getValues(0, UUID.class);
-        site.sql.execute("insert into member_pass (id, member_id, visits, resource_ids) select id, id, 10, '{}' from member");
+        members = site.sql
+                .fetch("select md5('member' || i)::uuid from generate_series(1, ?) i", memberCount)
+                .getValues(0, UUID.class);
+        site.sql.execute(
+                "insert into member_pass (id, member_id, visits, resource_ids) select id, id, 10, '{}' from member");
         site.sql.execute("""
                 insert into api_token (id, digest, member_id, name, role, created_at)
                 values (gen_random_uuid(), ?, md5('member0')::uuid, 'Site', 'FRONT_DESK', now())""", (Object) Token.digest(token));
@@ -72,11 +73,16 @@ final class StudioRush implements AutoCloseable {
 
     /** Five days have four start times each, and two classes meet at every one. */
     private void addClass(int number) {
-        LocalDate day = site.sql.fetchSingle("select current_date + ?", 3 + number / 8).get(0, LocalDate.class);
+        LocalDate day =
+                site.sql.fetchSingle("select current_date + ?", 3 + number / 8).get(0, LocalDate.class);
         int hour = 17 + number % 8 / 2;
-        String hours = "{\"%s\": \"%d:00-%d:50\"}".formatted(OpeningHours.DAYS.get(day.getDayOfWeek().getValue() - 1), hour, hour);
+        String hours = "{\"%s\": \"%d:00-%d:50\"}"
+                .formatted(OpeningHours.DAYS.get(day.getDayOfWeek().getValue() - 1), hour, hour);
         UUID id = site.addResource(12);
-        site.sql.execute("update resource set hours = ?::jsonb, break_minutes = 10, requires_pass = true where id = ?", hours, id);
+        site.sql.execute(
+                "update resource set hours = ?::jsonb, break_minutes = 10, requires_pass = true where id = ?",
+                hours,
+                id);
         sessions.add(new Session(id, day.atTime(hour, 0).toInstant(ZoneOffset.UTC)));
     }
 
@@ -91,7 +97,7 @@ final class StudioRush implements AutoCloseable {
             Load reads = new Load(List.of(ports.getLast()), 1, 20, 0, (http, connection) -> read(http));
             book(mode, List.of(ports.getLast()));
             reads.await(200, 503);
-awaitEmails();
+            awaitEmails();
         }
     }
 
@@ -102,9 +108,10 @@ awaitEmails();
         Thread.ofPlatform().daemon().start(rush);
         List<Load> reads = readUntil(count -> rush.isDone());
         Load bookings = rush.get();
-awaitEmails();
+        awaitEmails();
         List<Double> refused = millis(reads, 503);
-        List<Double> busy = Stream.concat(millis(reads, 200).stream(), refused.stream()).toList();
+        List<Double> busy =
+                Stream.concat(millis(reads, 200).stream(), refused.stream()).toList();
         return new Result(
                 bookings.perSecond(201),
                 BenchRun.median(busy) / BenchRun.median(idle),
@@ -113,19 +120,25 @@ awaitEmails();
 
     private void reset(Mode mode) {
         site.sql.execute("analyze");
-site.sql.execute("delete from email_outbox");
+        site.sql.execute("delete from email_outbox");
         site.sql.execute("delete from booking");
-        site.sql.execute(mode == Mode.CONTROL
-                ? "update resource set teacher = '', room = ''"
-                : "update resource set teacher = 'Teacher ' || position % 10, room = 'Room ' || position % 4");
+        site.sql.execute(
+                mode == Mode.CONTROL
+                        ? "update resource set teacher = '', room = ''"
+                        : "update resource set teacher = 'Teacher ' || position % 10, room = 'Room ' || position % 4");
     }
 
     /** Each member books once, and every class gets an equal share. */
     private Load book(Mode mode, List<Integer> targets) throws ExecutionException, InterruptedException {
-        List<Integer> order = new ArrayList<>(IntStream.range(0, members.size()).boxed().toList());
+        List<Integer> order =
+                new ArrayList<>(IntStream.range(0, members.size()).boxed().toList());
         Collections.shuffle(order, random);
         Queue<Integer> waiting = new ConcurrentLinkedQueue<>(order);
-        return new Load(targets, members.size() / BOOKINGS_PER_CONNECTION, BOOKINGS_PER_CONNECTION, 0,
+        return new Load(
+                        targets,
+                        members.size() / BOOKINGS_PER_CONNECTION,
+                        BOOKINGS_PER_CONNECTION,
+                        0,
                         (http, connection) -> book(http, mode, waiting.remove()))
                 .await(201, 503);
     }
@@ -133,10 +146,16 @@ site.sql.execute("delete from email_outbox");
     private int book(HttpConnection http, Mode mode, int member) throws IOException {
         Session session = sessions.get(member % CLASSES);
         String json = """
-                {"resourceId": "%s", "start": "%s", "end": "%s", "memberId": "%s", "memberAsked": true}"""
-                .formatted(session.resourceId(), session.start(), session.start().plus(Duration.ofMinutes(50)), members.get(member));
+                {"resourceId": "%s", "start": "%s", "end": "%s", "memberId": "%s", "memberAsked": true}""".formatted(
+                        session.resourceId(),
+                        session.start(),
+                        session.start().plus(Duration.ofMinutes(50)),
+                        members.get(member));
         return mode == Mode.TOKEN
-                ? http.send(List.of("Authorization: Bearer " + token, "Idempotency-Key: " + UUID.randomUUID()), "POST /api/bookings", json)
+                ? http.send(
+                        List.of("Authorization: Bearer " + token, "Idempotency-Key: " + UUID.randomUUID()),
+                        "POST /api/bookings",
+                        json)
                 : http.send(member + 1, "POST /api/bookings", json);
     }
 
@@ -154,7 +173,10 @@ site.sql.execute("delete from email_outbox");
     }
 
     private int read(HttpConnection http) throws IOException {
-        return http.send(List.of("Accept: application/json"), "GET /api/resources/" + sessions.getFirst().resourceId() + "/slots", "");
+        return http.send(
+                List.of("Accept: application/json"),
+                "GET /api/resources/" + sessions.getFirst().resourceId() + "/slots",
+                "");
     }
 
     private static List<Double> millis(List<Load> reads, int status) {

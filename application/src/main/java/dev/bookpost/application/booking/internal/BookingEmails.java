@@ -35,7 +35,6 @@ public final class BookingEmails {
         this.facts = facts;
     }
 
-
     /** Queues an email about the booking's new status or, if it was moved, its new time. */
     public void sendUpdate(NewMail email, ChangePolicy policy, boolean moved) {
         Booking booking = policy.booking();

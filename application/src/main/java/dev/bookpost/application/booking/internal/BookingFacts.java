@@ -88,9 +88,11 @@ public final class BookingFacts {
 
     /** Reads what is taken during a slot and its break. That includes the substitutes, so it also updates {@link #teacher}. */
     public Occupancy occupancy(Resource resource, Slot slot) {
-        Occupancy occupancy = tx.bookings().occupancyToBook(resource, resource.rules().withBreak(slot));
+        Occupancy occupancy =
+                tx.bookings().occupancyToBook(resource, resource.rules().withBreak(slot));
         if (!occupancy.shared().equals(SharedSchedule.EMPTY)) { // another store may have no shared schedule
-            teachers.put(new Session(resource.id(), slot.start()), occupancy.shared().teacherAt(resource, slot.start()));
+            teachers.put(
+                    new Session(resource.id(), slot.start()), occupancy.shared().teacherAt(resource, slot.start()));
         }
         return occupancy;
     }
@@ -101,7 +103,8 @@ public final class BookingFacts {
             return "";
         }
         return teachers.computeIfAbsent(new Session(resource.id(), slot.start()), session -> {
-            List<Substitution> substitutions = StudioRepositories.of(tx).substitutions().during(slot);
+            List<Substitution> substitutions =
+                    StudioRepositories.of(tx).substitutions().during(slot);
             return new SharedSchedule(List.of(), Map.of(), substitutions).teacherAt(resource, slot.start());
         });
     }
@@ -125,9 +128,8 @@ public final class BookingFacts {
 
     /** Chooses among all passes of one member. */
     public Optional<Pass> usablePass(List<Pass> passes, Resource resource, Slot slot) {
-        List<Pass> covering = passes.stream()
-                .filter(pass -> pass.covers(resource, slot))
-                .toList();
+        List<Pass> covering =
+                passes.stream().filter(pass -> pass.covers(resource, slot)).toList();
         return covering.stream()
                 .filter(pass -> pass.remaining() > 0)
                 .findFirst()
@@ -139,10 +141,7 @@ public final class BookingFacts {
 
     /** Finds a late cancellation of this very seat, or an expired offer of it, whose visit can pay for taking it back. */
     public Optional<Booking> lateCancellation(UUID memberId, Resource resource, Slot slot) {
-        return tx
-                .bookings()
-                .findStartingAt(memberId, slot.start())
-                .stream()
+        return tx.bookings().findStartingAt(memberId, slot.start()).stream()
                 .filter(booking -> booking.details().cancelledLate()
                         && !booking.details().waived()
                         && booking.resourceId().equals(resource.id()))

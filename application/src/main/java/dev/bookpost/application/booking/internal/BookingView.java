@@ -36,7 +36,10 @@ public record BookingView(ChangePolicy policy, String teacher, Optional<CalledOf
 
     /** Completes the view of one booking whose resource the caller already has. */
     public static BookingView of(BookingFacts facts, Booking booking, Resource resource, Instant now) {
-        return new BookingView(facts.policy(booking, resource), facts.teacher(resource, booking.slot()), CalledOff.of(booking, resource, now));
+        return new BookingView(
+                facts.policy(booking, resource),
+                facts.teacher(resource, booking.slot()),
+                CalledOff.of(booking, resource, now));
     }
 
     /** Reads the views, in the same order, with a number of queries that does not depend on the number of bookings. */
@@ -44,13 +47,15 @@ public record BookingView(ChangePolicy policy, String teacher, Optional<CalledOf
         if (bookings.isEmpty()) {
             return List.of();
         }
-        Function<UUID, Resource> resources = tx.resources().getAll(bookings.stream().map(Booking::resourceId));
+        Function<UUID, Resource> resources =
+                tx.resources().getAll(bookings.stream().map(Booking::resourceId));
         Map<UUID, BookingTerms> terms = StudioRepositories.of(tx)
                 .terms()
                 .findAll(bookings.stream().map(Booking::id).toList());
-        List<Substitution> substitutions = bookings.stream().map(Booking::resourceId).map(resources).anyMatch(BookingView::hasTeacher)
-                ? StudioRepositories.of(tx).substitutions().during(span(bookings))
-                : List.of();
+        List<Substitution> substitutions =
+                bookings.stream().map(Booking::resourceId).map(resources).anyMatch(BookingView::hasTeacher)
+                        ? StudioRepositories.of(tx).substitutions().during(span(bookings))
+                        : List.of();
         SharedSchedule schedule = new SharedSchedule(List.of(), Map.of(), substitutions);
         List<BookingView> views = new ArrayList<>();
         for (Booking booking : bookings) {

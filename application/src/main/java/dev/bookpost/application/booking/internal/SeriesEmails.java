@@ -29,7 +29,6 @@ public final class SeriesEmails {
         this.facts = facts;
     }
 
-
     /** The dates have the same status. If they were cancelled, {@code byDesk} says that staff did it for the member. */
     public void send(List<Booking> dates, Resource resource, Member member, boolean byDesk) {
         if (member.hasEmail()) {

@@ -97,8 +97,9 @@ public record Untold(Transaction tx, Instant now) {
             bookings.putAll(tx.bookings().withMembers(filter));
         }
         Map<UUID, Known> records = bookings.isEmpty() ? Map.of() : notices.known(List.copyOf(bookings.keySet()));
-        Function<UUID, Resource> resources = tx.resources().getAll(bookings.keySet().stream().map(Booking::resourceId));
-List<News> found = new ArrayList<>();
+        Function<UUID, Resource> resources =
+                tx.resources().getAll(bookings.keySet().stream().map(Booking::resourceId));
+        List<News> found = new ArrayList<>();
         bookings.forEach((booking, member) -> {
             Known known = requireNonNull(records.get(booking.id()));
             if (booking.state().isLive() && isExpected(booking, known)) {

@@ -24,10 +24,9 @@ public final class VisitBatches {
         Map<UUID, Member> members = StudioRepositories.of(tx)
                 .directory()
                 .byId(page.items().stream().map(Booking::memberId).toList());
-        Function<UUID, Resource> resources = tx.resources().getAll(page.items().stream().map(Booking::resourceId));
-        return page.map(booking -> new Visit(
-                booking,
-                resources.apply(booking.resourceId()),
-                members.get(booking.memberId())));
+        Function<UUID, Resource> resources =
+                tx.resources().getAll(page.items().stream().map(Booking::resourceId));
+        return page.map(
+                booking -> new Visit(booking, resources.apply(booking.resourceId()), members.get(booking.memberId())));
     }
 }

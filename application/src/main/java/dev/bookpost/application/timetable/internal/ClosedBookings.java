@@ -86,10 +86,10 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
 
     private List<UUID> find(Transaction tx, @Nullable UUID resourceId, @Nullable Slot period) {
         Filter filter = period == null
-? new Filter(null, resourceId, null, clock.instant(), null)
-: new Filter(null, resourceId, null, period.start(), period.end());
-Map<UUID, Map<Slot, Integer>> booked = tx.bookings().countLiveByResource(filter);
-List<UUID> found = new ArrayList<>();
+                ? new Filter(null, resourceId, null, clock.instant(), null)
+                : new Filter(null, resourceId, null, period.start(), period.end());
+        Map<UUID, Map<Slot, Integer>> booked = tx.bookings().countLiveByResource(filter);
+        List<UUID> found = new ArrayList<>();
         for (Resource resource : resourceId == null
                 ? tx.resources().all()
                 : List.of(tx.resources().get(resourceId))) {

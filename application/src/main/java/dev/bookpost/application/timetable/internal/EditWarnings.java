@@ -47,13 +47,17 @@ public record EditWarnings(Transactions transactions, Clock clock) {
 
     public List<String> of(Studio after) {
         return transactions.call(tx -> {
-            List<WaitlistEntry> entries = StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, clock.instant(), null));
-Function<UUID, Resource> resources = tx.resources().getAll(entries.stream().map(WaitlistEntry::resourceId));
-long waiting = entries.stream().filter(entry -> resources.apply(entry.resourceId())
-                                    .ownRules()
-                                    .withOnlyClosures(after.closures())
-                                    .isClosed(entry.slot()))
-                            .count();
+            List<WaitlistEntry> entries =
+                    StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, clock.instant(), null));
+            Function<UUID, Resource> resources =
+                    tx.resources().getAll(entries.stream().map(WaitlistEntry::resourceId));
+            long waiting = entries.stream()
+                    .filter(entry -> resources
+                            .apply(entry.resourceId())
+                            .ownRules()
+                            .withOnlyClosures(after.closures())
+                            .isClosed(entry.slot()))
+                    .count();
             return counted("warning.waitlist", waiting);
         });
     }

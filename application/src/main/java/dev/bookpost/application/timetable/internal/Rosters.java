@@ -100,13 +100,14 @@ public record Rosters(Transactions transactions, Clock clock) {
     }
 
     private static List<Visit> toVisits(Transaction tx, List<Booking> bookings) {
-        Function<UUID, Resource> resources = tx.resources().getAll(bookings.stream().map(Booking::resourceId));
-        Map<UUID, Member> members = StudioRepositories.of(tx).directory().byId(bookings.stream().map(Booking::memberId).toList());
+        Function<UUID, Resource> resources =
+                tx.resources().getAll(bookings.stream().map(Booking::resourceId));
+        Map<UUID, Member> members = StudioRepositories.of(tx)
+                .directory()
+                .byId(bookings.stream().map(Booking::memberId).toList());
         return bookings.stream()
-                .map(booking -> new Visit(
-                        booking,
-                        resources.apply(booking.resourceId()),
-                        members.get(booking.memberId())))
+                .map(booking ->
+                        new Visit(booking, resources.apply(booking.resourceId()), members.get(booking.memberId())))
                 .sorted(Comparator.comparing(
                                 (Visit visit) -> visit.booking().slot().start())
                         .thenComparing(visit -> visit.member().name(), Collator.getInstance(Locale.ROOT)))

@@ -22,15 +22,18 @@ class AllowOverlapTest extends StudioFixture {
     void overlaps_are_allowed_unless_the_request_says_otherwise() {
         book(ann, yoga, 40);
         book(ann, yoga, 40);
-        post(ann.client(), "/api/bookings", request(yoga, 40, "'allowOverlap': true")).expect(201);
+        post(ann.client(), "/api/bookings", request(yoga, 40, "'allowOverlap': true"))
+                .expect(201);
     }
 
     @Test
     void an_overlap_on_any_resource_is_refused_for_members_and_staff() {
         String other = book(ann, STUDIO.resource("'capacity': 1"), 40);
-        String body = request(yoga, 40, NO_OVERLAP + ", 'memberId': '" + ann.member().id() + "'");
+        String body =
+                request(yoga, 40, NO_OVERLAP + ", 'memberId': '" + ann.member().id() + "'");
         for (Client sender : List.of(ann.client(), OWNER)) {
-            assertThat(post(sender, "/api/bookings", body).expect(409).problem()).isEqualTo("already-booked");
+            assertThat(post(sender, "/api/bookings", body).expect(409).problem())
+                    .isEqualTo("already-booked");
         }
         post(ann.client(), "/api/bookings", request(yoga, 41, NO_OVERLAP)).expect(201);
         act(ann, other, "cancel").expect(200);
@@ -48,7 +51,10 @@ class AllowOverlapTest extends StudioFixture {
     }
 
     private Answer moveWithoutOverlap(String booking, int from, int to) {
-        return post(ann.client(), "/api/bookings/" + booking + "/reschedule", TestStudio.times(from, to).replace("}", ", " + NO_OVERLAP + "}"));
+        return post(
+                ann.client(),
+                "/api/bookings/" + booking + "/reschedule",
+                TestStudio.times(from, to).replace("}", ", " + NO_OVERLAP + "}"));
     }
 
     private static Answer post(Client sender, String path, String body) {

@@ -49,25 +49,29 @@ class HourLocksTest extends StudioFixture {
 
     @Test
     void one_token_books_the_next_hour_without_waiting() {
-        assertThat(during(() -> withKey("a", ann, yoga, 47), () -> withKey("b", ben, pilates, 48))).isEqualTo(new Second(false, 201));
+        assertThat(during(() -> withKey("a", ann, yoga, 47), () -> withKey("b", ben, pilates, 48)))
+                .isEqualTo(new Second(false, 201));
     }
 
     @Test
     void a_break_that_reaches_past_midnight_locks_that_hour_too() {
         edit(yoga, "'breakMinutes': 1");
-        assertThat(during(() -> book(ann, yoga, 47), () -> ben.book(pilates, 48, 49))).isEqualTo(new Second(true, 409));
+        assertThat(during(() -> book(ann, yoga, 47), () -> ben.book(pilates, 48, 49)))
+                .isEqualTo(new Second(true, 409));
     }
 
     @Test
     void a_resource_without_a_teacher_or_room_locks_no_hours() {
         UUID plain = STUDIO.resource("'capacity': 1");
-        assertThat(during(() -> book(ann, yoga, 47), () -> ben.book(plain, 47, 48))).isEqualTo(new Second(false, 201));
+        assertThat(during(() -> book(ann, yoga, 47), () -> ben.book(plain, 47, 48)))
+                .isEqualTo(new Second(false, 201));
     }
 
     @Test
     void a_resource_that_is_added_during_a_move_waits_for_the_move() {
         String booking = book(ann, yoga, 40);
-        assertThat(during(() -> move(ann, booking, 47).expect(200), () -> ben.book(STUDIO.resource(teacher), 47, 48))).isEqualTo(new Second(true, 409));
+        assertThat(during(() -> move(ann, booking, 47).expect(200), () -> ben.book(STUDIO.resource(teacher), 47, 48)))
+                .isEqualTo(new Second(true, 409));
     }
 
     @Test
@@ -88,13 +92,15 @@ class HourLocksTest extends StudioFixture {
         Reminders reminders = new Reminders(clock);
         BookingLifecycle lifecycle = new BookingLifecycle(List.of(new BookingListener() {}), clock);
         Approvals approvals = new Approvals(STUDIO.transactions, reminders, null, false, clock, lifecycle);
-        Bookings.Wish wish = new Bookings.Wish(yoga, ann.member().id(), new Slot(TestStudio.at(40), TestStudio.at(41)), "", null, true);
+        Bookings.Wish wish = new Bookings.Wish(
+                yoga, ann.member().id(), new Slot(TestStudio.at(40), TestStudio.at(41)), "", null, true);
         assertWide(() -> new Bookings(STUDIO.transactions, approvals, reminders, clock).book(ann.member(), wish));
     }
 
     @Test
     void requests_with_one_key_take_turns() {
-        assertThat(during(() -> withKey("c", ann, yoga, 40), () -> withKey("c", ben, pilates, 48))).isEqualTo(new Second(true, 409));
+        assertThat(during(() -> withKey("c", ann, yoga, 40), () -> withKey("c", ben, pilates, 48)))
+                .isEqualTo(new Second(true, 409));
     }
 
     @Test
@@ -103,7 +109,8 @@ class HourLocksTest extends StudioFixture {
         UUID id = RequestKeys.bookingId(STUDIO.operator.member().id(), "d");
         CompletableFuture<Answer> request = STUDIO.db.transactionResult(transaction -> {
             transaction.dsl().execute("update booking set id = ? where id = ?::uuid", id, other);
-            CompletableFuture<Answer> sent = CompletableFuture.supplyAsync(() -> withKey("d", ben, pilates, 48), threads);
+            CompletableFuture<Answer> sent =
+                    CompletableFuture.supplyAsync(() -> withKey("d", ben, pilates, 48), threads);
             Eventually.until(() -> waiting() == 1);
             return sent;
         });
@@ -115,7 +122,8 @@ class HourLocksTest extends StudioFixture {
         Slot slot = Slot.of(Instant.parse("+900000-01-01T00:00:00Z"), Duration.ofHours(1));
         Bookings.Wish wish = new Bookings.Wish(yoga, ann.member().id(), slot, "", null, true);
         assertThatThrownBy(() -> STUDIO.useCases.bookings().book(ann.member(), wish))
-                .isInstanceOfSatisfying(Refusal.class, refusal -> assertThat(refusal.code()).isEqualTo(Refusal.Code.TOO_FAR_AHEAD));
+                .isInstanceOfSatisfying(
+                        Refusal.class, refusal -> assertThat(refusal.code()).isEqualTo(Refusal.Code.TOO_FAR_AHEAD));
     }
 
     private void assertWide(Runnable first) {
@@ -123,23 +131,33 @@ class HourLocksTest extends StudioFixture {
     }
 
     private Second during(Runnable forAnn, Supplier<Answer> other) {
-        return STUDIO.db.transactionResult(transaction -> {
-            transaction.dsl().fetch("select 1 from member where id = ? for update", ann.member().id());
-            CompletableFuture<Void> first = CompletableFuture.runAsync(forAnn, threads);
-            Eventually.until(() -> waiting() == 1);
-            CompletableFuture<Answer> second = CompletableFuture.supplyAsync(other, threads);
-            Eventually.until(() -> second.isDone() || waiting() == 2);
-            boolean waited = !second.isDone();
-            return first.thenCombine(second, (ignored, answer) -> new Second(waited, answer.status()));
-        }).join();
+        return STUDIO.db
+                .transactionResult(transaction -> {
+                    transaction
+                            .dsl()
+                            .fetch(
+                                    "select 1 from member where id = ? for update",
+                                    ann.member().id());
+                    CompletableFuture<Void> first = CompletableFuture.runAsync(forAnn, threads);
+                    Eventually.until(() -> waiting() == 1);
+                    CompletableFuture<Answer> second = CompletableFuture.supplyAsync(other, threads);
+                    Eventually.until(() -> second.isDone() || waiting() == 2);
+                    boolean waited = !second.isDone();
+                    return first.thenCombine(second, (ignored, answer) -> new Second(waited, answer.status()));
+                })
+                .join();
     }
 
     private static int waiting() {
-        return STUDIO.column("select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'").size();
+        return STUDIO.column(
+                        "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
+                .size();
     }
 
     private static Answer withKey(String key, Person person, UUID resource, int hour) {
-        String body = request(resource, hour, "'memberId': '" + person.member().id() + "'").replace('\'', '"');
-        return Client.send(SITE.request("/api/bookings").header("Idempotency-Key", key).POST(BodyPublishers.ofString(body)));
+        String body = request(resource, hour, "'memberId': '" + person.member().id() + "'")
+                .replace('\'', '"');
+        return Client.send(
+                SITE.request("/api/bookings").header("Idempotency-Key", key).POST(BodyPublishers.ofString(body)));
     }
 }

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 /** The whole service, while more bookings wait for a lock than it has database connections. */
 @Tag("slow")
 class OverloadTest {
-    
 
     @AutoClose
     private final TestStudio studio = new TestStudio("overload", Clock.systemUTC(), 1_000);
@@ -33,31 +32,39 @@ class OverloadTest {
 
     @Test
     void pages_load_staff_cancel_a_class_and_emails_are_sent() {
-        try (Bookpost service = Program.start(studio.pool.getJdbcUrl(), inbox, settings -> settings.throttleFactor = 100);
-ExecutorService threads = Executors.newCachedThreadPool()) {
-overload("http://127.0.0.1:" + service.httpPort(), threads);
-}
-}
+        try (Bookpost service =
+                        Program.start(studio.pool.getJdbcUrl(), inbox, settings -> settings.throttleFactor = 100);
+                ExecutorService threads = Executors.newCachedThreadPool()) {
+            overload("http://127.0.0.1:" + service.httpPort(), threads);
+        }
+    }
 
-private void overload(String url, ExecutorService threads) {
-Person ann = studio.member("Ann");
-Client stuck = new Client(url, ann.client().token());
-Client owner = new Client(url, studio.operator.client().token());
-String cancelled = addResource();
-book(studio.member("Ben").client(), cancelled).expect(201);
-List<String> resources = Stream.generate(this::addResource).limit(12).toList();
+    private void overload(String url, ExecutorService threads) {
+        Person ann = studio.member("Ann");
+        Client stuck = new Client(url, ann.client().token());
+        Client owner = new Client(url, studio.operator.client().token());
+        String cancelled = addResource();
+        book(studio.member("Ben").client(), cancelled).expect(201);
+        List<String> resources = Stream.generate(this::addResource).limit(12).toList();
 
-studio.db.transaction(transaction -> {
+        studio.db.transaction(transaction -> {
             transaction.dsl().fetch("select 1 from member where email = ? for no key update", ann.email());
-            List<CompletableFuture<Answer>> rush = resources.stream().map(id -> CompletableFuture.supplyAsync(() -> book(stuck, id), threads)).toList();
+            List<CompletableFuture<Answer>> rush = resources.stream()
+                    .map(id -> CompletableFuture.supplyAsync(() -> book(stuck, id), threads))
+                    .toList();
             Eventually.until(() -> waitingForLock() >= 6);
 
             owner.get("/timetable").expect(200);
-            owner.post("/api/resources/" + cancelled + "/cancel", Program.slot(10).replace("}", ", 'reason': 'Flooded'}")).expect(200);
-            Eventually.until(() -> inbox.mails().stream().anyMatch(caught -> caught.mail().getPlainText().contains("Flooded")));
+            owner.post(
+                            "/api/resources/" + cancelled + "/cancel",
+                            Program.slot(10).replace("}", ", 'reason': 'Flooded'}"))
+                    .expect(200);
+            Eventually.until(() -> inbox.mails().stream()
+                    .anyMatch(caught -> caught.mail().getPlainText().contains("Flooded")));
             assertThat(waitingForLock()).isLessThanOrEqualTo(6);
 
-            Answer first = (Answer) CompletableFuture.anyOf(rush.toArray(CompletableFuture<?>[]::new)).join();
+            Answer first = (Answer) CompletableFuture.anyOf(rush.toArray(CompletableFuture<?>[]::new))
+                    .join();
             assertThat(first.expect(503).header("Retry-After")).isEqualTo("5");
         });
     }
@@ -71,6 +78,9 @@ studio.db.transaction(transaction -> {
     }
 
     private int waitingForLock() {
-        return studio.db.fetch("select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'").size();
+        return studio.db
+                .fetch(
+                        "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
+                .size();
     }
 }

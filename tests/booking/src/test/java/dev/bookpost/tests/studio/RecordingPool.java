@@ -30,17 +30,18 @@ final class RecordingPool extends HikariDataSource {
     }
 
     private <T> T recording(Class<T> type, Object target, String preparedSql) {
-        return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-            String sql = arguments != null && arguments[0] instanceof String text ? text : preparedSql;
-            if (method.getName().startsWith("execute")) {
-                sent.add(sql);
-            }
-            try {
-                Object result = method.invoke(target, arguments);
-                return result instanceof Statement ? recording(method.getReturnType(), result, sql) : result;
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        }));
+        return type.cast(Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    String sql = arguments != null && arguments[0] instanceof String text ? text : preparedSql;
+                    if (method.getName().startsWith("execute")) {
+                        sent.add(sql);
+                    }
+                    try {
+                        Object result = method.invoke(target, arguments);
+                        return result instanceof Statement ? recording(method.getReturnType(), result, sql) : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
     }
 }

@@ -46,13 +46,23 @@ class RoundTripsTest {
     void a_booking_takes_at_most_20() {
         assertAtMost(20, () -> book(ann, yoga, FRIDAY));
         String body = TestStudio.request(yoga, FRIDAY, FRIDAY + 1).replace('\'', '"');
-        assertAtMost(20, () -> Client.send(ben.client().request("/api/bookings").header("Idempotency-Key", "one").POST(BodyPublishers.ofString(body))).expect(201));
+        assertAtMost(
+                20,
+                () -> Client.send(ben.client()
+                                .request("/api/bookings")
+                                .header("Idempotency-Key", "one")
+                                .POST(BodyPublishers.ofString(body)))
+                        .expect(201));
     }
 
     @Test
     void a_move_takes_at_most_26() {
         String path = "/api/bookings/" + book(ann, yoga, FRIDAY) + "/reschedule";
-        assertAtMost(26, () -> ann.client().post(path, TestStudio.times(FRIDAY + WEEK, FRIDAY + WEEK + 1)).expect(200));
+        assertAtMost(
+                26,
+                () -> ann.client()
+                        .post(path, TestStudio.times(FRIDAY + WEEK, FRIDAY + WEEK + 1))
+                        .expect(200));
     }
 
     @Test
@@ -72,10 +82,11 @@ class RoundTripsTest {
     void a_caller_that_wants_no_view_does_not_read_one() {
         UUID id = UUID.fromString(book(ann, yoga, FRIDAY));
         assertThat(POOL.roundTripsOf(() -> {
-            STUDIO.useCases.approvals().approve(STUDIO.operator.member(), id, null);
-            STUDIO.useCases.waitlists().accept(ann.member(), id);
-            STUDIO.useCases.bookings().cancel(ann.member(), id, null);
-        })).noneMatch(sql -> sql.contains("teacher_substitution"));
+                    STUDIO.useCases.approvals().approve(STUDIO.operator.member(), id, null);
+                    STUDIO.useCases.waitlists().accept(ann.member(), id);
+                    STUDIO.useCases.bookings().cancel(ann.member(), id, null);
+                }))
+                .noneMatch(sql -> sql.contains("teacher_substitution"));
     }
 
     @Test
@@ -86,7 +97,10 @@ class RoundTripsTest {
         IntStream.range(4, 40).forEach(this::addFullClass);
         Map<String, List<String>> many = visitPages(booking);
 
-        assertThat(many.keySet()).as("pages that take more").filteredOn(page -> many.get(page).size() > few.get(page).size()).isEmpty();
+        assertThat(many.keySet())
+                .as("pages that take more")
+                .filteredOn(page -> many.get(page).size() > few.get(page).size())
+                .isEmpty();
         assertThat(many.get("Owner /studio/week")).hasSizeLessThanOrEqualTo(25);
     }
 
@@ -94,13 +108,35 @@ class RoundTripsTest {
         Map<String, List<String>> trips = new TreeMap<>();
         BiConsumer<Person, String> visit = (person, path) -> trips.put(
                 person.member().name() + " " + path,
-                POOL.roundTripsOf(() -> assertThat(person.client().get(path).status()).as(path).isEqualTo(200)));
-        Stream.of("/", "/timetable", "/bookings", "/bookings/" + booking, "/account", "/calendars", "/resources/" + yoga,
-                        "/resources/" + yoga + "/book?minutes=60&start=" + TestStudio.at(FRIDAY + WEEK), "/api/timetable", "/api/bookings")
+                POOL.roundTripsOf(() ->
+                        assertThat(person.client().get(path).status()).as(path).isEqualTo(200)));
+        Stream.of(
+                        "/",
+                        "/timetable",
+                        "/bookings",
+                        "/bookings/" + booking,
+                        "/account",
+                        "/calendars",
+                        "/resources/" + yoga,
+                        "/resources/" + yoga + "/book?minutes=60&start=" + TestStudio.at(FRIDAY + WEEK),
+                        "/api/timetable",
+                        "/api/bookings")
                 .forEach(path -> visit.accept(ann, path));
         visit.accept(cleo, "/bookings");
-        Stream.of("day", "week", "month", "bookings?from=" + TestStudio.at(0) + "&to=" + TestStudio.at(WEEK), "bookings/export", "passes", "calendars", "members", "members/" + ann.member().id(),
-                        "members/" + cleo.member().id(), "resources", "resources/" + yoga,  "staff")
+        Stream.of(
+                        "day",
+                        "week",
+                        "month",
+                        "bookings?from=" + TestStudio.at(0) + "&to=" + TestStudio.at(WEEK),
+                        "bookings/export",
+                        "passes",
+                        "calendars",
+                        "members",
+                        "members/" + ann.member().id(),
+                        "members/" + cleo.member().id(),
+                        "resources",
+                        "resources/" + yoga,
+                        "staff")
                 .forEach(path -> visit.accept(STUDIO.operator, "/studio/" + path));
         return trips;
     }
@@ -121,7 +157,9 @@ class RoundTripsTest {
     private String fill(UUID resource, int hour) {
         String id = book(ann, resource, hour);
         book(ben, resource, hour);
-        cleo.client().post("/api/waitlist", TestStudio.request(resource, hour, hour + 1)).expect(201);
+        cleo.client()
+                .post("/api/waitlist", TestStudio.request(resource, hour, hour + 1))
+                .expect(201);
         return id;
     }
 
@@ -131,7 +169,10 @@ class RoundTripsTest {
 
     private static Person memberWithPass(String name) {
         Person person = STUDIO.member(name);
-        STUDIO.operator.client().post("/api/members/" + person.member().id() + "/passes", "{'visits': 99}").expect(201);
+        STUDIO.operator
+                .client()
+                .post("/api/members/" + person.member().id() + "/passes", "{'visits': 99}")
+                .expect(201);
         return person;
     }
 

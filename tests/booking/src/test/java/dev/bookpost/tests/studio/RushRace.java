@@ -105,22 +105,28 @@ public final class RushRace {
             }
             raceForOneKey(isOneRelease);
             if (isOneRelease) { // 0.8 does not know allowOverlap
-raceInEightTabs();
-}
-raceAgainstWaitlist(round % 2 == 0);
+                raceInEightTabs();
+            }
+            raceAgainstWaitlist(round % 2 == 0);
             // No job may change a booking while the copy is compared. The lock waits for a promotion that has begun.
-db.execute("select 1 from resource order by id for no key update; delete from waitlist_entry");
-Eventually.until(() -> column("select id from booking where status = 'PENDING'").isEmpty());
-assertThat(column(VIOLATIONS)).isEmpty();
-copy.assertExact(now(), "after round " + round);
+            db.execute("select 1 from resource order by id for no key update; delete from waitlist_entry");
+            Eventually.until(() ->
+                    column("select id from booking where status = 'PENDING'").isEmpty());
+            assertThat(column(VIOLATIONS)).isEmpty();
+            copy.assertExact(now(), "after round " + round);
         }
         System.out.println("Requests that succeeded: " + succeeded);
-        assertThat(succeeded).containsKeys("book", "move", "cancel", "wait", "series", "substitute", "edit", "cancel class");
-        assertThat(column("select id from booking where failure = 'HOLD_EXPIRED'")).isNotEmpty();
+        assertThat(succeeded)
+                .containsKeys("book", "move", "cancel", "wait", "series", "substitute", "edit", "cancel class");
+        assertThat(column("select id from booking where failure = 'HOLD_EXPIRED'"))
+                .isNotEmpty();
     }
 
     private void openNextNight() {
-        clockChange = ZoneId.of("Europe/Berlin").getRules().nextTransition(clockChange).getInstant();
+        clockChange = ZoneId.of("Europe/Berlin")
+                .getRules()
+                .nextTransition(clockChange)
+                .getInstant();
         members = Stream.generate(this::addMember).limit(12).toList();
         // Earlier rounds' classes meet every week, and would keep the teachers and the room busy.
         courses.forEach(course -> send(edit(course, "'archived': true"), 0).expect(200));
@@ -162,21 +168,32 @@ copy.assertExact(now(), "after round " + round);
     /** Changes one of the course's bookings, or makes the first one. */
     private Request change(String kind, Course course, String action, String body) {
         int choice = random.nextInt(members.size());
-        List<String> ids = column("select id from booking where resource_id = ?::uuid and status = 'CONFIRMED' order by starts_at, unit", course.id());
+        List<String> ids = column(
+                "select id from booking where resource_id = ?::uuid and status = 'CONFIRMED' order by starts_at, unit",
+                course.id());
         return ids.isEmpty()
                 ? booking(members.get(choice), course, 1)
-                : new Request(kind, owner, "POST", "/api/bookings/" + ids.get(choice % ids.size()) + "/" + action, body);
+                : new Request(
+                        kind, owner, "POST", "/api/bookings/" + ids.get(choice % ids.size()) + "/" + action, body);
     }
 
     /** Four bodies that share nothing but their key are each sent to both processes. */
     private void raceForOneKey(boolean isOneRelease) throws InterruptedException {
         List<String> bodies = IntStream.range(0, WAVE / 2)
-                .mapToObj(i -> "{%s, 'memberId': '%s', 'note': 'keyed'}".formatted(wish(addCourse(0, "'room': 'B'"), i), addMember()))
+                .mapToObj(i -> "{%s, 'memberId': '%s', 'note': 'keyed'}"
+                        .formatted(wish(addCourse(0, "'room': 'B'"), i), addMember()))
                 .toList();
-        List<Answer> answers = Eventually.atOnce(WAVE, i -> bookWithKey(i % 2, clockChange.toString(), bodies.get(i / 2)));
-        assertThat(answers).filteredOn(answer -> answer.status() != 201).extracting(Answer::problem).hasSize(WAVE - 2).containsOnly("idempotency-conflict");
+        List<Answer> answers =
+                Eventually.atOnce(WAVE, i -> bookWithKey(i % 2, clockChange.toString(), bodies.get(i / 2)));
+        assertThat(answers)
+                .filteredOn(answer -> answer.status() != 201)
+                .extracting(Answer::problem)
+                .hasSize(WAVE - 2)
+                .containsOnly("idempotency-conflict");
         if (isOneRelease) {
-            assertThat(column("select last_value from keyed_inserts")).as("inserts of keyed bookings").isEqualTo(column("select count(*) from booking where note = 'keyed'"));
+            assertThat(column("select last_value from keyed_inserts"))
+                    .as("inserts of keyed bookings")
+                    .isEqualTo(column("select count(*) from booking where note = 'keyed'"));
         }
     }
 
@@ -184,21 +201,38 @@ copy.assertExact(now(), "after round " + round);
     private void raceInEightTabs() throws InterruptedException {
         String member = addMember();
         List<String> bodies = Stream.of(0, 30)
-                .map(minute -> "{%s, 'memberId': '%s', 'allowOverlap': false}".formatted(wish(addCourse(minute, "'capacity': 9"), 2), member))
+                .map(minute -> "{%s, 'memberId': '%s', 'allowOverlap': false}"
+                        .formatted(wish(addCourse(minute, "'capacity': 9"), 2), member))
                 .toList();
         IntFunction<Answer> tab = i -> bookWithKey(i % 2, member + i, bodies.get(i / 2 % 2));
         List<Answer> answers = Eventually.atOnce(WAVE, tab);
-        assertThat(answers).filteredOn(answer -> answer.status() != 201).extracting(Answer::problem).hasSize(WAVE - 1).containsOnly("already-booked");
+        assertThat(answers)
+                .filteredOn(answer -> answer.status() != 201)
+                .extracting(Answer::problem)
+                .hasSize(WAVE - 1)
+                .containsOnly("already-booked");
 
         int winner = answers.stream().map(Answer::status).toList().indexOf(201);
         String id = answers.get(winner).text("id");
         assertThat(tab.apply(winner).expect(201).text("id")).isEqualTo(id);
-        assertThat(column("select id from booking where member_id = ?::uuid", member)).containsExactly(id);
-        assertThat(processes.getFirst().as(member).get("/api/members/" + member + "/passes").json().findValuesAsText("remaining")).containsExactly("2");
+        assertThat(column("select id from booking where member_id = ?::uuid", member))
+                .containsExactly(id);
+        assertThat(processes
+                        .getFirst()
+                        .as(member)
+                        .get("/api/members/" + member + "/passes")
+                        .json()
+                        .findValuesAsText("remaining"))
+                .containsExactly("2");
     }
 
     private Answer bookWithKey(int process, String key, String body) {
-        return Client.send(processes.get(process).as(owner).request("/api/bookings").header("Idempotency-Key", key).POST(BodyPublishers.ofString(body.replace('\'', '"'))));
+        return Client.send(processes
+                .get(process)
+                .as(owner)
+                .request("/api/bookings")
+                .header("Idempotency-Key", key)
+                .POST(BodyPublishers.ofString(body.replace('\'', '"'))));
     }
 
     /** Others want the seat or its teacher, either as it is freed, or after the waiting member was skipped for lack of a pass. */
@@ -206,7 +240,8 @@ copy.assertExact(now(), "after round " + round);
         List<Course> rivals = List.of(addCourse(0, "'teacher': 'Pat'"), addCourse(30, "'teacher': 'Pat'"));
         String waiting = addMember();
         send(booking(addMember(), rivals.getFirst(), 2), 0).expect(201);
-        send(new Request("wait", waiting, "POST", "/api/waitlist", wish(rivals.getFirst(), 2)), 1).expect(201);
+        send(new Request("wait", waiting, "POST", "/api/waitlist", wish(rivals.getFirst(), 2)), 1)
+                .expect(201);
         Request cancel = change("cancel", rivals.getFirst(), "cancel", "");
         if (wasSkipped) {
             db.execute("update member_pass set revoked = true where id = ?::uuid", waiting);
@@ -214,20 +249,30 @@ copy.assertExact(now(), "after round " + round);
             db.execute("update member_pass set revoked = false where id = ?::uuid", waiting);
         }
         List<Answer> answers = wave(i -> i == 0 ? cancel : booking(addMember(), rivals.get(i / 2 % 2), 2));
-        assertThat(answers).as("nobody overtakes the waitlist").extracting(Answer::status).doesNotContain(201);
-        Eventually.until(() -> !column("select id from booking where member_id = ?::uuid", waiting).isEmpty());
+        assertThat(answers)
+                .as("nobody overtakes the waitlist")
+                .extracting(Answer::status)
+                .doesNotContain(201);
+        Eventually.until(() -> !column("select id from booking where member_id = ?::uuid", waiting)
+                .isEmpty());
     }
 
     private List<Answer> wave(IntFunction<Request> next) throws InterruptedException {
         List<Request> requests = IntStream.range(0, WAVE).mapToObj(next).toList();
         List<Answer> answers = Eventually.atOnce(WAVE, i -> send(requests.get(i), i % 2));
-        assertThat(answers).allSatisfy(answer -> assertThat(answer.status()).as("%s %s", answer.response(), answer.json()).isIn(200, 201, 204, 409));
+        assertThat(answers)
+                .allSatisfy(answer -> assertThat(answer.status())
+                        .as("%s %s", answer.response(), answer.json())
+                        .isIn(200, 201, 204, 409));
         assertThat(column(VIOLATIONS)).as("used twice after %s", requests).isEmpty();
         return answers;
     }
 
     private Answer send(Request request, int process) {
-        Answer answer = processes.get(process).as(request.sender()).send(request.method(), request.path(), "{" + request.body() + "}");
+        Answer answer = processes
+                .get(process)
+                .as(request.sender())
+                .send(request.method(), request.path(), "{" + request.body() + "}");
         if (answer.status() < 300) {
             succeeded.merge(request.kind(), 1, Integer::sum);
         }
@@ -256,7 +301,11 @@ copy.assertExact(now(), "after round " + round);
         String body = """
                 'name': '%s', 'timeZone': 'Europe/Berlin', 'lengths': [50], 'everyMinutes': 60, 'breakMinutes': 10,
                 'horizonDays': 2000, 'requiresPass': true, %s, %s""".formatted(UUID.randomUUID(), hours(minute, 6), fields);
-        return new Course(send(new Request("add", owner, "POST", "/api/resources", body), 0).expect(201).text("id"), minute);
+        return new Course(
+                send(new Request("add", owner, "POST", "/api/resources", body), 0)
+                        .expect(201)
+                        .text("id"),
+                minute);
     }
 
     private static String hours(int minute, int closingHour) {
@@ -265,7 +314,10 @@ copy.assertExact(now(), "after round " + round);
 
     private String addMember() {
         UUID id = UUID.randomUUID();
-        db.execute("insert into member (id, email, name, locale, time_zone, email_confirmed) values (?, ?, 'Ann', 'en', 'UTC', true)", id, id + "@mail.example");
+        db.execute(
+                "insert into member (id, email, name, locale, time_zone, email_confirmed) values (?, ?, 'Ann', 'en', 'UTC', true)",
+                id,
+                id + "@mail.example");
         db.execute("""
                 insert into member_token (digest, member_id, purpose, about, expires_at)
                 values (?, ?, 'SESSION', 'race', now() + interval '1 day')""", Token.digest(id.toString()), id);

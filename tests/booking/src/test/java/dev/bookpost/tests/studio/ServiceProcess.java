@@ -17,9 +17,23 @@ final class ServiceProcess implements AutoCloseable {
     /** Returns once the process answers requests. Its output goes to this test's log. */
     ServiceProcess(String classPath, String databaseUrl, Inbox inbox) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
-                System.getProperty("java.home") + "/bin/java", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath,
-                "dev.bookpost.bootstrap.Main", "serve", "--db-url=" + databaseUrl, "--http-port=" + port, "--public-url=http://localhost:" + port,
-                "--smtp-host=localhost", "--smtp-security=none", "--smtp-port=" + inbox.port(), "--smtp-user=studio", "--mail-from=studio@hangang.example", "--throttle-factor=10000");
+                System.getProperty("java.home") + "/bin/java",
+                "-Xmx256m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                classPath,
+                "dev.bookpost.bootstrap.Main",
+                "serve",
+                "--db-url=" + databaseUrl,
+                "--http-port=" + port,
+                "--public-url=http://localhost:" + port,
+                "--smtp-host=localhost",
+                "--smtp-security=none",
+                "--smtp-port=" + inbox.port(),
+                "--smtp-user=studio",
+                "--mail-from=studio@hangang.example",
+                "--throttle-factor=10000");
         builder.environment().keySet().removeIf(name -> name.startsWith("BOOKPOST_"));
         builder.environment().put("BOOKPOST_SECRET_KEY", "a key for tests, long enough to be accepted");
         builder.environment().put("BOOKPOST_SMTP_PASSWORD", "secret");
