@@ -52,7 +52,7 @@ public record ResourceApi(Resources resources, Members members) {
             String key = Optional.ofNullable(ctx.header("Idempotency-Key"))
                     .filter(given -> !given.isEmpty())
                     .orElseGet(() -> UUID.randomUUID().toString());
-            Resource added = resources.addOnce(operator, key, form);
+            Resource added = new Request(ctx).markIfReplay(resources.addOrReplay(operator, key, form));
             ctx.status(201).header("Location", "resources/" + added.id()).json(json(ctx, added));
         });
         routes.get("/api/resources/{id}", ctx -> ctx.json(json(ctx, resources.get(Request.id(ctx)))));

@@ -1,14 +1,12 @@
 package dev.bookpost.application.booking;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
 import dev.bookpost.application.booking.internal.ChangedDetails;
 import dev.bookpost.application.booking.internal.ChangedSessions;
 import dev.bookpost.application.booking.internal.ClosedTimes;
+import dev.bookpost.application.booking.internal.SlotSearch;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
-import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
@@ -21,12 +19,11 @@ import dev.bookpost.domain.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
-import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.text.Typed;
+import dev.bookpost.domain.studio.internal.Created;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,9 +47,7 @@ import org.slf4j.LoggerFactory;
 public record Resources(Transactions transactions, Reminders reminders, Clock clock, BookingLifecycle lifecycle) {
 
     private static final Logger log = LoggerFactory.getLogger(Resources.class);
-    private static final Duration A_WEEK = Duration.ofDays(7);
     private static final Page.Request EVERYTHING = new Page.Request(null, 500);
-    private static final int MOST_DAYS = 62;
     private static final int REMINDERS_REFRESHED_AT_ONCE = 20;
 
     /**
@@ -219,6 +214,12 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     /** Like {@link #add}, but a repeated key never changes the resource: different values are a conflict. */
     public Resource addOnce(Member operator, String requestKey, ResourceForm form) {
+        return addOrReplay(operator, requestKey, form).value();
+    }
+
+    /** Like {@link #addOnce}, and tells whether the request was a repeat. */
+    @Internal
+    public Created<Resource> addOrReplay(Member operator, String requestKey, ResourceForm form) {
         Access.toChange(operator);
         UUID id = UUID.nameUUIDFromBytes((operator.id() + " " + requestKey).getBytes(StandardCharsets.UTF_8));
         return transactions.call(tx -> {
@@ -229,7 +230,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             } else if (!ResourceForm.of(earlier.get()).equals(ResourceForm.of(resource))) {
                 throw new Refusal(Refusal.Code.IDEMPOTENCY_CONFLICT);
             }
-            return resource;
+            return new Created<>(resource, earlier.isPresent());
         });
     }
 
@@ -278,20 +279,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
      * @param minutes null: the shortest length
      */
     public List<FreeSlot> slots(UUID id, String from, String to, Integer minutes) {
-        Resource resource = get(id);
-        ZoneId zone = resource.rules().zone();
-        Faults faults = new Faults();
-        Instant start = faults.read("from", from, clock.instant(), "fault.moment", typed -> moment(typed, 0, zone));
-        Instant end = faults.read("to", to, start.plus(A_WEEK), "fault.moment", typed -> moment(typed, 1, zone));
-        int length = requireNonNullElse(minutes, resource.rules().shortestLength());
-        faults.unless(end.isAfter(start), "to", "fault.end")
-                .unless(Duration.between(start, end).toDays() <= MOST_DAYS + 1, "to", "fault.span") // the last too
-                .unless(length > 0 && length <= TimeRules.LONGEST.toMinutes(), "minutes", "fault.minutes")
-                .refuse();
-        LocalDate last = LocalDate.ofInstant(end, zone).plusDays(1);
-        return freeOn(resource, LocalDate.ofInstant(start, zone), last, length, null).stream()
-                .filter(free -> !free.slot().start().isBefore(start) && free.slot().start().isBefore(end))
-                .toList();
+        return new SlotSearch(transactions, clock).toBook(get(id), new SlotSearch.Query(from, to, minutes));
     }
 
     /** @param next the first free time of the shortest length; empty: there is none within a month */
@@ -328,11 +316,5 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     /** Returns the booked times of a resource that overlap a period. */
     public Occupancy occupancy(UUID id, Slot period) {
         return transactions.call(tx -> tx.bookings().occupancy(tx.resources().get(id), period));
-    }
-
-    private static Instant moment(String typed, int daysLater, ZoneId zone) {
-        return typed.contains("T")
-                ? Typed.instant(typed)
-                : Typed.day(typed).plusDays(daysLater).atStartOfDay(zone).toInstant();
     }
 }

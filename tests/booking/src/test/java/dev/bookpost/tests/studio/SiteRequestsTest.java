@@ -55,7 +55,11 @@ class SiteRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/api/members/ANN/passes, {'visits': 1}", "/api/members, {'name': 'Child'}"})
+    @CsvSource({
+        "/api/members/ANN/passes, {'visits': 1}",
+        "/api/members, {'name': 'Child'}",
+        "/api/resources, {'name': 'Room'}"
+    })
     void every_repeat_is_marked_even_if_it_overlaps_the_first_request(String path, String body)
             throws InterruptedException {
         List<Answer> answers = Eventually.atOnce(
