@@ -63,7 +63,7 @@ final class HeadlinePromises {
         require(!headline.isAllWell() || died + expired == 0, headline, "emails were lost");
         require(
                 !headline.isAllWell()
-                        || count(email -> isStuck(email) && !ReportPromises.hasRoutineTypo(email, simulation)) == 0,
+                        || count(this::needsAttention) == 0,
                 headline,
                 "emails are stuck");
         require(isPossible(headline.flow()), headline, "nothing explains that state");
@@ -127,4 +127,6 @@ final class HeadlinePromises {
             violations.add("At %s, %s, but the console shows %s".formatted(simulation.now(), truth, headline));
         }
     }
+
+    private boolean needsAttention(SimulatedEmail email) { return isStuck(email) && !ReportPromises.hasRoutineTypo(email, simulation); }
 }
