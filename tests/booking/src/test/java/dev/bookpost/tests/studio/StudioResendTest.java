@@ -47,11 +47,11 @@ class StudioResendTest {
             new TestStudio("studio_resend", Clock.tickMillis(ZoneOffset.UTC), 1_000, true);
 
     private static final Client OWNER = STUDIO.operator.client();
-    private static final Instant DAY =
-            Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(5));
+    
     private static final Person DESK = STUDIO.person("Desk", Role.FRONT_DESK);
 
-    private final JooqOutboxStore store = new JooqOutboxStore(STUDIO.pool, null);
+    private final Instant midnight = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(5));
+private final JooqOutboxStore store = new JooqOutboxStore(STUDIO.pool, null);
     private final OutboxRuntime runtime =
             new OutboxRuntime(OutboxOptions.DEFAULT, store, Clock.systemUTC(), StudioResends.KEPT_KINDS);
     private final UUID room = STUDIO.resource("'capacity': 50, 'reminderLead': 'PT1H'");
@@ -81,12 +81,12 @@ class StudioResendTest {
         return address;
     }
 
-    private static String times(int hour) {
+    private String times(int hour) {
         return "'start': '%s', 'end': '%s'"
-                .formatted(DAY.plus(Duration.ofHours(hour)), DAY.plus(Duration.ofHours(hour + 1L)));
+                .formatted(midnight.plus(Duration.ofHours(hour)), midnight.plus(Duration.ofHours(hour + 1L)));
     }
 
-    private static String request(UUID resource, String memberId, int hour, String more) {
+    private String request(UUID resource, String memberId, int hour, String more) {
         return "{'resourceId': '%s', 'memberId': '%s', %s%s}".formatted(resource, memberId, times(hour), more);
     }
 
@@ -184,7 +184,7 @@ assertThat(deliver()).hasSize(1);
         UUID confirmation = deliver().getLast().id();
         assertThat(resend(OWNER, cancellation).expect(409).text("detail")).contains("The booking has changed");
 
-        LocalDate day = LocalDate.ofInstant(DAY, ZoneOffset.UTC);
+        LocalDate day = LocalDate.ofInstant(midnight, ZoneOffset.UTC);
         OWNER.send("PATCH", "/api/resources/" + room, "{'closures': [{'from': '" + day + "', 'to': '" + day + "'}]}")
                 .expect(200);
 
@@ -315,7 +315,7 @@ assertThat(deliver()).hasSize(1);
         return values.get(random.nextInt(values.size()));
     }
 
-    private static void change(Random random, String booking, String memberId, UUID resource) {
+    private void change(Random random, String booking, String memberId, UUID resource) {
         int hour = random.nextInt(20);
         Client.Answer answer = switch (random.nextInt(7)) {
             case 0 -> OWNER.post("/api/bookings", request(resource, memberId, hour, ", 'memberAsked': true"));
