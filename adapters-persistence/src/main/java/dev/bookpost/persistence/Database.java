@@ -1,6 +1,5 @@
 package dev.bookpost.persistence;
 
-import static dev.bookpost.persistence.generated.Tables.BOOKING;
 import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
 
 import dev.bookpost.domain.Refusal;
@@ -116,7 +115,7 @@ public record Database(DataSource dataSource, String schema) {
         try {
             return transactions.call(work);
         } catch (IntegrityConstraintViolationException e) {
-            if (!e.getMessage().contains(BOOKING.getPrimaryKey().getName())) {
+            if (!e.getMessage().contains("booking_pkey")) {
                 throw e;
             }
             // Release 0.8 does not lock an idempotency key, so it can insert the same id first. A second run finds that booking.

@@ -70,7 +70,7 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
         return transactions.call(tx -> {
             Booking found = Bookings.visible(tx, actor, id);
             BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
-            return result.of(locks, change.apply(locks, locks.lock(found)));
+            return result.of(locks::view, change.apply(locks, locks.lock(found)));
         });
     }
 }

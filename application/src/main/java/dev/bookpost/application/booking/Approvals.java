@@ -176,7 +176,7 @@ public record Approvals(
             BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
             Booking booking = locks.lock(found);
             if (booking.state().status() == wanted.status()) {
-                return result.of(locks, booking);
+                return result.of(locks::view, booking);
             }
             boolean changed = seen != null && seen != booking.revision();
             if (changed || booking.state().status() != Status.PENDING
@@ -186,7 +186,7 @@ public record Approvals(
             if (wanted.isLive() && locks.resource(booking.resourceId()).isCalledOff(booking.slot())) {
                 throw new Refusal(Code.OUTSIDE_HOURS);
             }
-            return result.of(locks, lifecycle.decide(locks, booking, wanted));
+            return result.of(locks::view, lifecycle.decide(locks, booking, wanted));
         });
     }
 

@@ -47,13 +47,13 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             BookingLocks locks = lifecycle().lockFor(tx, List.of(found));
             Booking booking = lock(locks, found, seen);
             if (booking.state().status() == Status.CANCELLED) {
-                return result.of(locks, booking);
+                return result.of(locks::view, booking);
             }
             refuseUnlessAhead(actor, booking);
             Cancellation cancellation =
                     Cancellation.by(locks.facts(), actor, booking, memberAsked, excuse, cleanReason, clock.instant());
             Booking prepared = cancellation.prepare(booking, locks.resource(booking.resourceId()));
-            return result.of(locks, lifecycle().changeStatus(locks, prepared, cancellation.state()));
+            return result.of(locks::view, lifecycle().changeStatus(locks, prepared, cancellation.state()));
         });
     }
 
@@ -91,7 +91,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             Booking booking = lock(locks, found, seen);
             refuseUnlessAhead(actor, booking);
             if (booking.slot().equals(slot)) {
-                return result.of(locks, booking);
+                return result.of(locks::view, booking);
             }
             if (booking.details().offered()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.offer.move");
@@ -116,7 +116,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             int unit = checks().unitFor(locks, actor, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
             BookingEvent move = new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved));
-            return result.of(locks, lifecycle().apply(locks, move));
+            return result.of(locks::view, lifecycle().apply(locks, move));
         });
     }
 

@@ -145,7 +145,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
             Booking booking = locks.lock(found);
             if (booking.state().isLive() && !booking.details().offered()) {
-                return result.of(locks, booking);
+                return result.of(locks::view, booking);
             }
             if (!booking.state().isLive() || booking.isOverdue(clock.instant())) {
                 throw new Refusal(Code.WRONG_STATE);
@@ -154,7 +154,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                 throw new Refusal(Code.OUTSIDE_HOURS);
             }
             BookingState accepted = locks.seats().initialState(actor, booking.resourceId(), booking.slot());
-            return result.of(locks, locks.seats().changeStatus(booking, accepted));
+            return result.of(locks::view, locks.seats().changeStatus(booking, accepted));
         });
     }
     /** Lists entries by start time and position. Members can list only their own. */
