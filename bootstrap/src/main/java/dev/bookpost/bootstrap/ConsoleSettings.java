@@ -40,7 +40,7 @@ final class ConsoleSettings {
 
     @Option(
             names = "--console-show-contents",
-            description = "With a console password: show email bodies and the inbox's subjects.")
+            description = "With a console password: show email bodies and the inbox's subjects, and allow copies to other addresses.")
     boolean showContents;
 
     @Option(

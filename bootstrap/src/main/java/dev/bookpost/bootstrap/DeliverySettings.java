@@ -156,7 +156,7 @@ public final class DeliverySettings {
 
     @Option(
             names = "--alert-webhook-url",
-            description = "Slack-compatible webhook that is called when sending stops, or emails are delayed or lost.")
+            description = "Slack, Discord or Teams webhook that is called when sending stops, or emails are delayed or lost.")
     public @Nullable String alertWebhookUrl;
 
     boolean usesOAuth() {

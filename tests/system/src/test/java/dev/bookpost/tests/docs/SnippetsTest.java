@@ -38,7 +38,7 @@ class SnippetsTest {
     private static final String GIVEN = """
             javax.sql.DataSource dataSource; java.sql.Connection connection; JdbcMailOutbox outbox; JavaMailSender sender;
             jakarta.servlet.http.HttpServletRequest request; jakarta.servlet.http.HttpServletResponse response;
-            String address, body, code, user, password;
+            String address, body, code, user, password; UUID id;
             OutgoingEmail email; jakarta.persistence.EntityManager entityManager; org.jooq.DSLContext dsl; org.slf4j.Logger log;
             record MailSettings(String host, int port, String user, String password) {}
             interface MailSettingsRepository { Optional<MailSettings> findCurrent(); }

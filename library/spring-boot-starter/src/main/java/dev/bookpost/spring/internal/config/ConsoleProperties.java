@@ -21,7 +21,7 @@ import org.springframework.core.env.Environment;
  * @param role Spring Security role whose users may open the console, instead of a password.
  * @param authority Spring Security authority whose users may open the console. Unlike a role, it gets no prefix.
  * @param readOnly Whether the console refuses every change.
- * @param showContents Whether the console shows the body of unfinished emails, and captured emails with their subjects.
+ * @param showContents Whether the console shows queued, kept and captured contents, and sends copies to other addresses.
  *     These can hold codes and reset links.
  * @param timeZone Time zone in which the console shows times. Defaults to the JVM's.
  */

@@ -36,8 +36,8 @@ import org.springframework.util.StringUtils;
  * @param fallbackUrl URL of a provider to use while the primary one is down. It is a secret.
  * @param allowedRecipients Addresses and domains that may receive emails, such as ann@example.com,*@shop.example. All
  *     other emails are captured.
- * @param secretKey Random text of at least 32 characters that encrypts the contents of queued emails.
- * @param alertWebhookUrl Slack-compatible webhook that is told when sending stops, or emails are delayed or lost.
+ * @param secretKey Random text of at least 32 characters that encrypts the contents of queued and kept emails.
+ * @param alertWebhookUrl Slack, Discord or Teams webhook that is told when sending stops, or emails are delayed or lost.
  * @param migrate Whether to create and upgrade the tables at startup.
  * @param dispatch Whether this process sends emails. If false, it only enqueues them.
  * @param mailSender Whether the application's JavaMailSender enqueues its messages instead of sending them.
