@@ -45,6 +45,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
         return transactions.callAsWriter(tx -> {
             Booking found = Bookings.visible(tx, actor, id);
             BookingLocks locks = lifecycle().lockFor(tx, List.of(found));
+            Access.refuseIfRevoked(tx, actor);
             Booking booking = lock(locks, found, seen);
             if (booking.state().status() == Status.CANCELLED) {
                 return result.of(locks::view, booking);
@@ -87,6 +88,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
         return checks().takeTime(slot, tx -> {
             Booking found = Bookings.visible(tx, actor, id);
             BookingLocks locks = lifecycle().lockToChange(tx, found.resourceId(), List.of(found.memberId()));
+            Access.refuseIfRevoked(tx, actor);
             Resource resource = TimeChecks.asOffered(locks.resource(found.resourceId()), actor, window);
             Booking booking = lock(locks, found, seen);
             refuseUnlessAhead(actor, booking);

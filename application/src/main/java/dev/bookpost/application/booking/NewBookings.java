@@ -52,6 +52,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
     private BookingResult book(UUID callerId, Member actor, Wish wish, Options options, UUID id, String note) {
         return checks().takeTime(wish.slot(), tx -> {
             BookingLocks locks = lock(tx, callerId, wish, id);
+            Access.refuseIfRevoked(tx, actor);
             Resource resource = TimeChecks.asOffered(locks.resource(wish.resourceId()), actor, options.window());
             int request = Objects.hash(
                     wish.resourceId(),

@@ -46,6 +46,7 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
         IssuedFeed issued = new IssuedFeed(new Feed(UUID.randomUUID(), owner.id(), scope, teacher), Token.randomText());
         transactions.run(tx -> {
             tx.members().lockExisting(owner.id());
+            Access.refuseIfRevoked(tx, owner);
             StudioRepositories.of(tx).feeds().put(issued.feed(), issued.token());
         });
         return issued;

@@ -2,8 +2,10 @@ package dev.bookpost.application.member;
 
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.UUID;
 
 /** Who may do what. Use cases ask here, so it does not matter which page or call leads to them. */
@@ -36,6 +38,22 @@ public final class Access {
     public static void toRunDesk(Member actor) {
         if (!actor.role().runsDesk()) {
             throw new Refusal(Code.FORBIDDEN);
+        }
+    }
+
+    /**
+     * Refuses a request whose caller lost the account after being authenticated. For example, a stranger signs up with Una's
+     * address, and her site confirms it while his request is in flight. Call it under the member's lock.
+     *
+     * @param caller the account as it was when the request was authenticated
+     */
+    @Internal
+    public static void refuseIfRevoked(Transaction tx, Member caller) {
+        boolean revoked = !caller.emailConfirmed() && tx.members().find(caller.email())
+                .filter(account -> account.passwordHash() != null && !account.hasUsablePassword())
+                .isPresent();
+        if (revoked) {
+            throw new Refusal(Code.UNAUTHENTICATED);
         }
     }
 

@@ -50,15 +50,22 @@ public record Accounts(
 
     public Member change(Member member, Profile profile) {
         profile.check().refuse();
-        return transactions.call(tx -> {
-            Member before = tx.members().lock(member.id()).orElseThrow(Refusal::notFound);
-            Member changed = profile.applyTo(before);
-            tx.members().save(changed);
-            if (!changed.equals(before)) { // reminders greet by name, in a language and a time zone
-                reminders.remindAgain(tx, null, changed.id());
-            }
-            return changed;
-        });
+        return transactions.call(tx -> saveProfile(tx, lockCaller(tx, member), profile));
+    }
+
+    private Member saveProfile(Transaction tx, Member locked, Profile profile) {
+        Member changed = profile.applyTo(locked);
+        tx.members().save(changed);
+        if (!changed.equals(locked)) { // reminders greet by name, in a language and a time zone
+            reminders.remindAgain(tx, null, changed.id());
+        }
+        return changed;
+    }
+
+    private static Member lockCaller(Transaction tx, Member caller) {
+        Member current = tx.members().lockExisting(caller.id());
+        Access.refuseIfRevoked(tx, caller);
+        return current;
     }
 
     /** Gives this language to an account that was created without one. Any other account keeps its own. */
@@ -72,14 +79,19 @@ public record Accounts(
     /** Turns off reminders for the member with this address, if there is one, after they reported spam. */
     public void stopReminders(EmailAddress address) {
         transactions.call(tx -> tx.members().find(address))
-                .ifPresent(account -> change(account.member(), new Profile(null, null, null, null, false)));
+                .ifPresent(account -> turnOffReminders(account.member()));
     }
 
     /** @param token of any reminder */
     public void unsubscribe(String token) {
         Proof proof = transactions.call(tx -> tx.members().findProof(Purpose.UNSUBSCRIBE, token, clock.instant()))
                 .orElseThrow(() -> new Refusal(Map.of("token", "fault.token")));
-        change(proof.member(), new Profile(null, null, null, null, false));
+        turnOffReminders(proof.member());
+    }
+
+    private void turnOffReminders(Member member) {
+        Profile withoutReminders = new Profile(null, null, null, null, false);
+        transactions.run(tx -> saveProfile(tx, tx.members().lockExisting(member.id()), withoutReminders));
     }
 
     /** Takes effect when the new address is confirmed. */
@@ -146,7 +158,7 @@ public record Accounts(
     public void erase(Member member, String password) {
         PasswordCheck proof = prove(member, password);
         transactions.run(tx -> {
-            refuseIfLastOperator(tx, member.id());
+            lockStudioAndRefuseIfLastOperator(tx, member.id());
             BookingLocks locks = lifecycle.lockMember(tx, member.id());
             erase(locks, lockProven(tx, member, proof).id(), false);
         });
@@ -162,7 +174,7 @@ public record Accounts(
 
     /** Locks the member. The owner of the address may have claimed the account while the password was being checked. */
     private static Member lockProven(Transaction tx, Member member, PasswordCheck proof) {
-        Member current = tx.members().lock(member.id()).orElseThrow(Refusal::notFound);
+        Member current = lockCaller(tx, member);
         new Faults().unless(proof.stillMatches(tx, current), "password", "fault.password.wrong").refuse();
         return current;
     }
@@ -186,12 +198,12 @@ public record Accounts(
         transactions.run(tx -> {
             // Logged first, so that erasing the operator's own account reaches this entry.
             tx.mailDesk().logChange(actor.email().value(), Operations.OtherChange.ERASED.name());
-            refuseIfLastOperator(tx, id);
+            lockStudioAndRefuseIfLastOperator(tx, id);
             erase(lifecycle.lockMember(tx, id), id, true);
         });
     }
 
-    private static void refuseIfLastOperator(Transaction tx, UUID id) {
+    private static void lockStudioAndRefuseIfLastOperator(Transaction tx, UUID id) {
         tx.resources().lockStudio(); // otherwise the last two operators could erase each other
         if (tx.members().operators().stream().map(Member::id).toList().equals(List.of(id))) {
             throw Refusal.because(Code.WRONG_STATE, "fault.operator.last");

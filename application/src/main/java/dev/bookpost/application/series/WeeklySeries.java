@@ -65,6 +65,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
                 .refuse();
         return transactions.callAsWriter(tx -> {
             BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), List.of(first.memberId()));
+            Access.refuseIfRevoked(tx, first.actor());
             BookedSeries series = bookAvailable(locks, first, weeks);
             if (series.bookings().isEmpty()
                     || (!skipConflicts && !series.skipped().isEmpty())) {
@@ -155,6 +156,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         return transactions.callAsWriter(tx -> {
             Booking found = Bookings.visible(tx, actor, bookingId);
             BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
+            Access.refuseIfRevoked(tx, actor);
             Resource resource = locks.resource(found.resourceId());
             Cancellation cancellation =
                     Cancellation.by(locks.facts(), actor, found, memberAsked, excused, reason, clock.instant());

@@ -62,6 +62,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         String note = cleanNote(typedNote);
         return transactions.callAsWriter(tx -> {
             lockToJoin(tx, memberId, resourceId, slot);
+            Access.refuseIfRevoked(tx, actor);
             WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
             WaitlistEntry entry = waitlist.add(resourceId, memberId, slot, note);
             if (entry.position() > MAX_PER_TIME
@@ -83,6 +84,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         WaitlistRequest request = new WaitlistRequest(resourceId, slot, cleanNote(typedNote));
         transactions.callAsWriter(tx -> {
             lockToJoin(tx, member.id(), resourceId, slot);
+            Access.refuseIfRevoked(tx, member);
             StudioRepositories.of(tx)
                     .waitlistRequests()
                     .orElseThrow(() -> new Refusal(Code.EMAIL_UNCONFIRMED))
@@ -143,6 +145,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         return transactions.callAsWriter(tx -> {
             Booking found = Bookings.visible(tx, actor, bookingId);
             BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
+            Access.refuseIfRevoked(tx, actor);
             Booking booking = locks.lock(found);
             if (booking.state().isLive() && !booking.details().offered()) {
                 return result.of(locks::view, booking);
