@@ -36,6 +36,7 @@ record MemberPage(Pages pages) {
             Form form,
             Member member,
             boolean ownsAddress,
+            boolean canInvite,
             List<PassRow> passes,
             List<Resource> passResources,
             List<Waitlists.WaitingMember> waiting,
@@ -60,10 +61,6 @@ record MemberPage(Pages pages) {
         boolean isOpen(PassRow row) {
             return form.typed("pass").equals(row.id());
         }
-
-        boolean canInvite() {
-            return member.hasEmail() && !ownsAddress;
-        }
     }
 
     void addTo(RoutesConfig routes) {
@@ -82,6 +79,7 @@ record MemberPage(Pages pages) {
                 form,
                 member,
                 useCases.directory().ownsAddress(member),
+                useCases.directory().canInvite(member),
                 PassRow.of(pages, form.page(), member),
                 passResources,
                 useCases.waitlists().list(reader, new Filter(null, null, member.id(), null, null)),

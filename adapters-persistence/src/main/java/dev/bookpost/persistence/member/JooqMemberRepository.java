@@ -174,6 +174,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
                 .andNotExists(selectOne().from(MEMBER_PASS).where(MEMBER_PASS.MEMBER_ID.eq(MEMBER.ID)))
                 .andNotExists(selectOne().from(WAITLIST_ENTRY).where(WAITLIST_ENTRY.MEMBER_ID.eq(MEMBER.ID)))
                 .and(MEMBER.PASSWORD_HASH.isNotNull()) // else erased, or known to the studio by telephone
+                .andNot(MEMBER.PASSWORD_HASH.startsWith(Account.unusablePrefix())) // invited as staff after signing up
                 .and(notExists(selectOne()
                         .from(BOOKING)
                         .where(BOOKING.MEMBER_ID.eq(MEMBER.ID))

@@ -29,4 +29,12 @@ record JooqAccountLinkRepository(DSLContext db) implements AccountLinkRepository
                 .and(MEMBER_TOKEN.ABOUT.eq(address.value()))
                 .execute();
     }
+
+    @Override
+    public void revokeUnsubscribeLinks(Member member) {
+        db.deleteFrom(MEMBER_TOKEN)
+                .where(MEMBER_TOKEN.MEMBER_ID.eq(member.id()))
+                .and(MEMBER_TOKEN.PURPOSE.eq(Token.Purpose.UNSUBSCRIBE.name()))
+                .execute();
+    }
 }

@@ -88,6 +88,8 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
             throw new Refusal(Code.FORBIDDEN, Map.of("email", "fault.email.owned"), List.of());
         }
         tx.members().removeTokensExcept(before);
+        // The caller rewrites the queued reminders, which gives them new links.
+        StudioRepositories.of(tx).accountLinks().ifPresent(links -> links.revokeUnsubscribeLinks(before));
         tx.outbox().withdraw(MemberMails.WELCOME, before.id());
         tx.outbox().withdraw(MemberMails.PASSWORD_RESET, before.id());
         List<UUID> references = Stream.concat(Stream.of(before.id()), tx.bookings().idsOf(before).stream())
@@ -110,10 +112,10 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
     }
 
     private static boolean ownsAddress(Transaction tx, Member member) {
-        return member.role() != Role.MEMBER || hasPassword(tx, member);
+        return member.role() != Role.MEMBER || hasPasswordHash(tx, member);
     }
 
-    private static boolean hasPassword(Transaction tx, Member member) {
+    private static boolean hasPasswordHash(Transaction tx, Member member) {
         return tx.members()
                 .find(member.email())
                 .map(MemberRepository.Account::passwordHash)
@@ -127,12 +129,22 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
                 .isPresent();
     }
 
+    /** Whether the member has an address and has yet to choose a password. */
+    @Internal
+    public boolean canInvite(Member member) {
+        return transactions.call(tx -> canInvite(tx, member));
+    }
+
+    private static boolean canInvite(Transaction tx, Member member) {
+        return member.hasEmail() && !canSignIn(tx, member);
+    }
+
     /** Emails a link with which a member chooses their first password. */
     public void invite(Member actor, UUID id) {
         Access.toRunDesk(actor);
         transactions.run(tx -> {
             Member member = lock(tx, actor, id);
-            if (!member.hasEmail() || canSignIn(tx, member)) {
+            if (!canInvite(tx, member)) {
                 throw new Refusal(Code.WRONG_STATE);
             }
             sendInvitation(tx, member, tx.resources().studio(), clock.instant());
@@ -142,11 +154,7 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
     static void sendInvitation(Transaction tx, Member member, Studio studio, Instant now) {
         if (member.emailConfirmed()) { // a confirmation link would not ask for a password
             Token reset = tx.members().issue(member, Token.Purpose.RESET, null, now);
-            tx.outbox()
-                    .add(
-                            member.role() == Role.MEMBER
-                                    ? MemberMails.passwordReset(member, studio, reset)
-                                    : MemberMails.firstPassword(member, studio, reset));
+            tx.outbox().add(MemberMails.firstPassword(member, studio, reset));
             return;
         }
         Token token =

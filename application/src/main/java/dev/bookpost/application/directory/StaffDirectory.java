@@ -56,7 +56,7 @@ public record StaffDirectory(Transactions transactions, Clock clock) {
             }
             if (role != Role.MEMBER && !member.emailConfirmed()) {
                 // A stranger may have registered this address. Only the owner of the mailbox may get the role.
-                tx.members().setPassword(member, null);
+                tx.members().revokePassword(member);
                 tx.members().removeTokensExcept(member);
             }
             if (role != Role.MEMBER && !MemberDirectory.canSignIn(tx, member)) {

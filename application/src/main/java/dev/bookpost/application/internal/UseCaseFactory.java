@@ -72,7 +72,7 @@ public final class UseCaseFactory {
     }
 
     public VerifiedMembers verifiedMembers() {
-        return new VerifiedMembers(transactions, approvals, clock);
+        return new VerifiedMembers(transactions, approvals);
     }
 
     public MemberList memberList() {

@@ -162,10 +162,11 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
             StudioRepositories.of(tx).accountLinks().filter(links -> keepsSessions).ifPresentOrElse(
                     links -> links.revokeAllExcept(member, token),
                     () -> tx.members().removeTokensExcept(member, session, token));
-            if (!keepsSessions && (hash != null || !byMember)) {
+            if (!keepsSessions && hash != null) {
                 tx.members().setPassword(member, hash);
             }
             if (hash == null && !byMember) {
+                tx.members().revokePassword(member);
                 askForPassword(tx, member, null);
             }
             if (!before.emailConfirmed()) {

@@ -25,6 +25,12 @@ public interface MemberRepository {
     /** @param passwordHash null: the member has to choose a new password */
     void setPassword(Member member, String passwordHash);
 
+    /** Ends the member's password and calendar feeds. A password leaves an {@linkplain Account#unusableHash unusable hash}. */
+    @Internal
+    default void revokePassword(Member member) {
+        setPassword(member, withPassword(List.of(member)).isEmpty() ? null : Account.unusableHash());
+    }
+
     Member get(UUID id);
 
     /**
@@ -49,6 +55,12 @@ public interface MemberRepository {
     record Account(Member member, String passwordHash) {
 
         private static final String UNUSABLE = "!unusable:";
+
+        /** Returns the text that every unusable hash starts with. */
+        @Internal
+        public static String unusablePrefix() {
+            return UNUSABLE;
+        }
 
         /** Returns a hash that no password matches. Unlike null, it still keeps staff from changing the address. */
         @Internal

@@ -16,7 +16,6 @@ import dev.bookpost.domain.member.MemberRepository.Account;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.StudioRepositories;
-import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds and edits members whose address the front desk, or a site with its own login, has verified. */
 @NullMarked
-public record VerifiedMembers(Transactions transactions, Approvals approvals, Clock clock) {
+public record VerifiedMembers(Transactions transactions, Approvals approvals) {
 
     /** Adds a member whose address the caller has verified. She gets no invitation. */
     public Member add(Member actor, String email, Profile profile) {
@@ -89,7 +88,7 @@ public record VerifiedMembers(Transactions transactions, Approvals approvals, Cl
         tx.members().removeTokensExcept(member); // A pending correction ends with its links.
         StudioRepositories.of(tx).waitlistRequests().ifPresent(requests -> requests.remove(member.id()));
         if (tx.members().find(member.email()).map(Account::passwordHash).isPresent()) {
-            tx.members().setPassword(member, Account.unusableHash()); // This also ends calendar feeds.
+            tx.members().revokePassword(member);
             // Without a password there is no correction, and this kind is a notice to an earlier address, which must
             // stay.
             tx.outbox().withdraw(MemberMails.EMAIL_CHANGE, member.id());
@@ -100,7 +99,9 @@ public record VerifiedMembers(Transactions transactions, Approvals approvals, Cl
         tx.outbox().withdraw(MemberMails.WELCOME, unconfirmed.id());
         tx.outbox().withdraw(MemberMails.PASSWORD_RESET, unconfirmed.id());
         if (approvals.waitsForAddress(unconfirmed)) {
-            tx.bookings().findAhead(unconfirmed.id(), clock.instant()).stream()
+            tx.outbox().about(tx.bookings().idsOf(unconfirmed)).stream()
+                    .filter(email -> email.kind().equals(BookingMails.RECEIVED))
+                    .flatMap(email -> tx.bookings().find(email.reference()).stream())
                     .filter(booking -> !new BookingFacts(tx).isVouchedFor(booking))
                     .forEach(held -> tx.outbox().withdraw(BookingMails.RECEIVED, held.id()));
         }

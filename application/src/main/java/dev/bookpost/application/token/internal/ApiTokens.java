@@ -39,7 +39,7 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
         Member operator = token.owner();
         MemberRepository.Account proven = transactions
                 .call(tx -> tx.members().find(operator.email()))
-                .filter(account -> account.passwordHash() != null && passwords.match(password, account.passwordHash()))
+                .filter(account -> account.hasUsablePassword() && passwords.match(password, account.passwordHash()))
                 .orElseThrow(ApiTokens::wrongPassword);
         String secret = ApiToken.newSecret();
         transactions.run(tx -> {

@@ -3,13 +3,18 @@ package dev.bookpost.tests.studio;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.feed.CalendarFeeds;
 import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
@@ -161,7 +166,7 @@ class EmailConfirmedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"password", "address", "deletion"})
+    @ValueSource(strings = {"password", "address", "deletion", "sign-in"})
     void a_change_that_is_checking_the_old_password_meanwhile_is_refused(String change) {
         Member sam = account("unconfirmed");
         Passwords interrupted = new Passwords() {
@@ -182,15 +187,105 @@ class EmailConfirmedTest {
                     switch (change) {
                         case "password" -> accounts.changePassword(sam, "", TestStudio.PASSWORD, "still known to Sam");
                         case "address" -> accounts.changeEmail(sam, TestStudio.newEmail(), TestStudio.PASSWORD);
+                        case "sign-in" ->
+                            new Members(STUDIO.transactions, MEMBERS.approvals(), interrupted, MEMBERS.clock())
+                                    .signIn(sam.emailText(), TestStudio.PASSWORD, "test");
                         default -> accounts.erase(sam, TestStudio.PASSWORD);
                     }
                 })
                 .isInstanceOf(Refusal.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"feed", "profile", "waitlist", "book", "move", "accept", "cancel"})
+    void a_request_that_was_authenticated_before_the_confirmation_is_refused(String request) {
+        Member sam = account("unconfirmed");
+        UUID room = STUDIO.resource("'capacity': 1");
+        STUDIO.member("Ann").book(room, 42, 43).expect(201);
+        UUID held = UUID.fromString(signedIn(sam).book(room, 40, 41).text("id"));
+        Slot full = new Slot(TestStudio.at(42), TestStudio.at(43));
+        Slot free = new Slot(TestStudio.at(38), TestStudio.at(39));
+        Bookings bookings = STUDIO.useCases.bookings();
+        patch(DESK, sam, "'emailConfirmed': true").expect(200);
+
+        assertThatThrownBy(() -> {
+                    switch (request) {
+                        case "feed" ->
+                            new CalendarFeeds(STUDIO.transactions, MEMBERS.clock()).create(sam, "MEMBER", "");
+                        case "profile" -> STUDIO.useCases.accounts().change(sam, SAM);
+                        case "waitlist" -> STUDIO.useCases.waitlists().joinOnceConfirmed(sam, room, full, "");
+                        case "book" -> bookings.book(sam, new Bookings.Wish(room, sam.id(), free, "", null, true));
+                        case "move" -> bookings.reschedule(sam, held, free);
+                        case "accept" -> STUDIO.useCases.waitlists().accept(sam, held);
+                        default -> bookings.cancel(sam, held, null);
+                    }
+                })
+                .isInstanceOfSatisfying(
+                        Refusal.class, refusal -> assertThat(refusal.code()).isEqualTo(Refusal.Code.UNAUTHENTICATED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"confirmed by link", "former staff"})
+    void a_member_whose_password_was_revoked_is_kept_and_can_choose_another(String kind) {
+        Member member = account(kind);
+        STUDIO.db.execute("update member set created_at = '2020-01-01' where id = ?", member.id());
+        STUDIO.useCases.accounts().forget();
+        signIn(member.emailText(), TestStudio.PASSWORD).expect(401);
+
+        String link = (member.emailConfirmed() ? "/reset" : "/confirm") + "?token=" + STUDIO.token(member.emailText());
+        new Browser(STUDIO.visitor).send(link, "password=her own password");
+        signIn(member.emailText(), "her own password").expect(201);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"new", "unconfirmed"})
+    void the_desk_can_invite_a_confirmed_member_until_she_has_a_password(String kind) {
+        Member member = account(kind);
+        patch(DESK, member, "'emailConfirmed': true").expect(200);
+        Browser desk = new Browser(DESK);
+        String page = "/studio/members/" + member.id();
+        assertThat(desk.open(page)).contains("Send an invitation");
+
+        desk.send(page, "action=invite");
+        assertThat(QueuedEmails.of(STUDIO, new Person(member, DESK), MemberMails.PASSWORD_RESET)
+                        .getFirst()
+                        .getPlainText())
+                .contains("Choose a password to get started", "one hour");
+        MEMBERS.resetPassword(STUDIO.token(member.emailText()), "her own password");
+        assertThat(desk.open(page)).doesNotContain("Send an invitation");
+    }
+
+    @Test
+    void the_link_email_of_an_expired_hold_is_withdrawn() {
+        Person sam = signedIn(account("unconfirmed"));
+        String held = sam.book(STUDIO.resource("'capacity': 1"), 40, 41).text("id");
+        STUDIO.db.execute("update booking set hold_until = hold_until - interval '1 hour' where id = ?::uuid", held);
+        STUDIO.transactions.run(MEMBERS.approvals()::expireHolds);
+        assertThat(DESK.get("/api/bookings/" + held).text("status")).isEqualTo("FAILED");
+
+        patch(DESK, sam.member(), "'emailConfirmed': true").expect(200);
+        assertThat(queued(sam.email())).doesNotContain("booking-received");
+    }
+
+    @Test
+    void a_new_address_ends_unsubscribe_links_and_queued_reminders_get_new_ones() {
+        Member member = account("new");
+        Slot slot = new Slot(TestStudio.at(64), TestStudio.at(65));
+        UUID room = STUDIO.resource("'capacity': 1");
+        STUDIO.useCases.bookings().book(member, new Bookings.Wish(room, member.id(), slot, "", null, false));
+        String oldLink = STUDIO.token(member.emailText());
+        MEMBERS.read(Token.Purpose.UNSUBSCRIBE, oldLink);
+        String email = TestStudio.newEmail();
+
+        patch(DESK, member, verified(email)).expect(200);
+        assertThatThrownBy(() -> STUDIO.useCases.accounts().unsubscribe(oldLink))
+                .isInstanceOf(Refusal.class);
+        STUDIO.useCases.accounts().unsubscribe(STUDIO.token(email));
+    }
+
     /** A session needs the password or an emailed link. Tries every request in every state that the desk can reach. */
     @ParameterizedTest
-    @ValueSource(strings = {"unconfirmed", "confirmed", "staff", "invited staff"})
+    @ValueSource(strings = {"unconfirmed", "confirmed", "staff", "invited staff", "confirmed by link", "former staff"})
     void no_sequence_of_desk_requests_brings_a_link_to_another_mailbox(String kind) {
         String other = TestStudio.newEmail();
         List<Consumer<Member>> requests = List.of(
@@ -252,6 +347,16 @@ class EmailConfirmedTest {
             case "confirmed" -> STUDIO.member("Sam").member();
             case "staff" -> STUDIO.person("Sam", Role.VIEWER).member();
             case "invited staff" -> STUDIO.useCases.staff().assign(owner, email, "Sam", "operator");
+            case "confirmed by link" -> {
+                Member member = MEMBERS.signUp(email, TestStudio.PASSWORD, SAM);
+                MEMBERS.confirm(STUDIO.token(email), "", null);
+                yield member.withConfirmed(member.email());
+            }
+            case "former staff" -> {
+                MEMBERS.signUp(email, TestStudio.PASSWORD, SAM);
+                STUDIO.useCases.staff().assign(owner, email, "Sam", "viewer");
+                yield STUDIO.useCases.staff().assign(owner, email, "Sam", "member");
+            }
             default -> {
                 Member deleted = MEMBERS.invite(owner, email, SAM);
                 STUDIO.useCases.accounts().erase(owner, deleted.id());
