@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.internal.Internal;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.TimeMeter;
 import io.javalin.http.Context;
@@ -128,6 +129,12 @@ public final class Limits {
         String source = sources.of(ctx);
         List<Bucket> both = List.of(bucket(Limit.GUESSES, source), bucket(Limit.WRONG_PASSWORDS, account + " " + source));
         return passwordAttempts.run(both, bucket -> tooMany(ctx, bucket), isWrong, work);
+    }
+
+    /** Counts an email that is sent even if its mailbox is at the limit. */
+    @Internal
+    public void recordEmail(String address) {
+        bucket(Limit.MAILS, LimitedMembers.mailbox(address)).tryConsume(1);
     }
 
     /** Runs what sends a mail. What is refused sends none, and must not use up what the owner of the mailbox needs. */

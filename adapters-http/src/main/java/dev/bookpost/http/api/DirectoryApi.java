@@ -75,7 +75,7 @@ record DirectoryApi(UseCases useCases, Limits limits) {
         Member actor = caller(ctx);
         Changes body = new Request(ctx).body(Changes.class);
         Profile profile = new Profile(body.name(), body.phone(), body.locale(), null, null);
-        Member member = MemberApi.confirmsEmail(body.emailConfirmed())
+        Member member = MemberApi.parseEmailConfirmed(body.emailConfirmed())
                 ? useCases.factory().verifiedMembers().edit(actor, Request.id(ctx), body.email(), profile)
                 : useCases.directory().edit(actor, Request.id(ctx), body.email(), profile);
         ctx.json(json(member));

@@ -102,7 +102,7 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
         Profile profile = new Profile(body.name(), body.phone(), body.locale(), body.timeZone(), null);
         String email = requireNonNullElse(body.email(), "");
         boolean byStaff = body.password() == null && !request.token().isEmpty();
-        boolean confirmed = confirmsEmail(body.emailConfirmed());
+        boolean confirmed = parseEmailConfirmed(body.emailConfirmed());
         new Faults().unless(byStaff || !confirmed, "emailConfirmed", "fault.confirmed.sign-up").refuse();
         Member member = byStaff
                 ? addByStaff(request, email, profile, confirmed)
@@ -111,7 +111,7 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
     }
 
     /** Reads the optional field {@code emailConfirmed}. False is refused, because a confirmation cannot be undone. */
-    static boolean confirmsEmail(Boolean field) {
+    static boolean parseEmailConfirmed(Boolean field) {
         new Faults().unless(field == null || field, "emailConfirmed", "fault.confirmed.false").refuse();
         return field != null;
     }
@@ -122,9 +122,12 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
             return UseCaseFactory.of(members).verifiedMembers().add(actor, email, profile);
         }
         MemberDirectory directory = UseCaseFactory.of(members).directory();
-        return email.isBlank()
-                ? request.markIfReplay(directory.addOrReplay(actor, email, profile, request.key()))
-                : request.limitInvitation(limited.limits(), email, () -> members.invite(actor, email, profile));
+        if (email.isBlank()) {
+            return request.markIfReplay(directory.addOrReplay(actor, email, profile, request.key()));
+        }
+        Member invited = members.invite(actor, email, profile);
+        request.countInvitation(limited.limits(), email);
+        return invited;
     }
 
     private void signIn(Context ctx) {

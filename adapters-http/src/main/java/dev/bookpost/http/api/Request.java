@@ -123,6 +123,13 @@ public record Request(Context ctx) {
         return ApiToken.isSecret(token()) ? limits.countMail(ctx, email, invite) : invite.get();
     }
 
+    /** Counts an invitation as {@link #limitInvitation} does, but never refuses it. */
+    void countInvitation(Limits limits, String email) {
+        if (ApiToken.isSecret(token())) {
+            limits.recordEmail(email);
+        }
+    }
+
     /** Returns the idempotency key, or a new one if the request has none. */
     String key() {
         String key = ctx.header("Idempotency-Key");

@@ -48,7 +48,8 @@ class SiteRequestsTest {
         for (int sent = 1; sent <= 12; sent++) {
             SITE.post(invite, "").expect(sent < 5 ? 202 : 429);
         }
-        add(email.replace("@", "+2@"), "").expect(429);
+        add(email.replace("@", "+2@"), "").expect(201);
+        add(email, "").expect(409);
         assertThat(STUDIO.column("select id from email_outbox where recipient = ?", email))
                 .hasSize(5);
         STUDIO.operator.client().post(invite, "").expect(202);
