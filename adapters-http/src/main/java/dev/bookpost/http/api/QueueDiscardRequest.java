@@ -12,7 +12,6 @@ import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.text.Typed;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -44,16 +43,17 @@ record QueueDiscardRequest(
                 .unless(dryRun || upTo != null, "upTo", "fault.missing")
                 .unless(dryRun || matched != null, "matched", "fault.missing")
                 .refuse();
+        // Times are parsed here because Jackson would read an empty one as none, which would widen the filter.
         MailDesk.Filter filter = new MailDesk.Filter(
                 kind,
-                parse(
+                Request.parse(
                         "recipient",
                         recipient,
                         text -> List.of(
                                 EmailAddress.parseAnyHost(text).orElseThrow().value())),
-                parse("reference", reference, References::toId),
-                parse("since", since, Typed::instant));
-        EmailQuery query = EmailQuery.of(filter).enqueuedBefore(parse("before", before, Typed::instant));
+                Request.parse("reference", reference, References::toId),
+                Request.parse("since", since, Typed::instant));
+        EmailQuery query = EmailQuery.of(filter).enqueuedBefore(Request.parse("before", before, Typed::instant));
         EmailQuery counted = upTo == null ? operations.upToNow(query) : query.between(0, upTo);
         try {
             BulkResult result = dryRun
@@ -63,10 +63,5 @@ record QueueDiscardRequest(
         } catch (StaleCountException e) {
             throw Refusal.because(Refusal.Code.WRONG_STATE, "check.discard.stale");
         }
-    }
-
-    /** Parses a field. Jackson would read an empty time as none, which would widen the filter. */
-    private static <T> @Nullable T parse(String field, @Nullable String text, Function<String, T> parser) {
-        return Request.parse(field, text, parser);
     }
 }
