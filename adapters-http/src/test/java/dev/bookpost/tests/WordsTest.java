@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.pages.InboxPages.Fault;
 import dev.bookpost.tests.install.Shell;
@@ -54,7 +55,8 @@ class WordsTest {
                         keys("flow.%s", MailFlow.values()), keys("relay.%s", RelayCheck.Finding.values()),
                         keys("act.%s", MailDesk.Act.Kind.values()), keys("objection.%s", MailDesk.Objection.values()),
                         keys("objection.%s.one", MailDesk.Objection.values()),
-                        keys("objection.%s.many", MailDesk.Objection.values()), keys("inbox.%s", Fault.values()))
+                        keys("objection.%s.many", MailDesk.Objection.values()), keys("inbox.%s", Fault.values()),
+                        keys("resend.refusal.%s", ResendRefusal.values()))
                 .flatMap(some -> some);
         assertThat(keys.filter(key -> !new Texts(Locale.ENGLISH).has(key))).isEmpty();
     }

@@ -66,8 +66,8 @@ final class JooqResendRepository extends SqlResendRepository {
                     EMAIL_KEPT.OMITTED,
                     DSL.condition(EMAIL_KEPT.FROM_APPLICATION),
                     new ResendTables.Contents(
-                            text(EMAIL_KEPT.PAYLOAD, "own"),
-                            text(EMAIL_KEPT.SHARED_PAYLOAD, "shared"),
+                            asString(EMAIL_KEPT.PAYLOAD, "own"),
+                            asString(EMAIL_KEPT.SHARED_PAYLOAD, "shared"),
                             EMAIL_KEPT.VERSION,
                             EMAIL_KEPT.BULK,
                             EMAIL_KEPT.EXPIRES_AT)),
@@ -88,7 +88,7 @@ final class JooqResendRepository extends SqlResendRepository {
         this.db = db;
     }
 
-    private static Field<String> text(Field<JSONB> json, String alias) {
+    private static Field<String> asString(Field<JSONB> json, String alias) {
         return json.cast(SQLDataType.VARCHAR).as(alias);
     }
 
@@ -105,7 +105,7 @@ final class JooqResendRepository extends SqlResendRepository {
     @Override
     protected Optional<StoredContents> contentsOfDead(UUID id) {
         return db.select(
-                        text(SharedContents.PAYLOAD, "whole"),
+                        asString(SharedContents.PAYLOAD, "whole"),
                         EMAIL_OUTBOX.VERSION,
                         EMAIL_OUTBOX.BULK,
                         EMAIL_OUTBOX.EXPIRES_AT)
