@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates the topic and watches its offsets on a thread of its own, so that neither startup nor a database transaction
  * ever waits for Kafka.
+ *
+ * <p>If the publisher cannot read the offsets, it reports Kafka as unavailable, and publishes a waiting email again after 1,
+ * 2, 4… hours.
  */
 @NullMarked
 final class TopicMonitor implements AutoCloseable {

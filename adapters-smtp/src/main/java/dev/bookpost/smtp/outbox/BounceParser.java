@@ -22,7 +22,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Reads delivery reports (RFC 3464), complaints (RFC 5965) and, as a fallback, bounces in free text. */
+/**
+ * Reads delivery reports (RFC 3464), complaints (RFC 5965) and, as a fallback, bounces in free text.
+ *
+ * <p>Bookpost reads the first 4,096 characters of each header and the first 64 KiB of each part. It skips a message with an
+ * error if the message exceeds 10 MiB, 10 levels of nesting, 100 parts, 10,000 header lines or 1 MiB of headers.
+ */
 @NullMarked
 public final class BounceParser {
 

@@ -27,6 +27,12 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Every recipient sees the message's tracking code, so it is none of the copies' own. It is stored as their id at the
  * provider, by which a bounce finds them.
+ *
+ * <p>A copy is also sent alone if it belongs to a group, has a different envelope sender from the others, is
+ * {@code uncertain}, or has already had a counted attempt.
+ *
+ * <p>A lost final reply makes every accepted copy uncertain. A crash does that to all claimed copies, which can be several
+ * hundred.
  */
 @NullMarked
 final class CombinedSends {

@@ -5,7 +5,17 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import org.jspecify.annotations.NullMarked;
 
-/** Decides whether a failure may be due to the connection rather than to the email. */
+/**
+ * Decides whether a failure may be due to the connection rather than to the email.
+ *
+ * <p>Some servers limit the number of messages on one connection, for example by answering the eleventh with a 452. So if a
+ * reused connection fails before the upload, for a reason that Bookpost does not recognise, the email is tried again at once
+ * on a new connection, provided that over half of its send deadline is left. Both tries are one attempt. After the upload,
+ * only a 452 is treated in this way.
+ *
+ * <p>An open connection can keep the server's old configuration. So it is closed after a refusal such as "Relay access
+ * denied".
+ */
 @NullMarked
 final class ConnectionRules {
 

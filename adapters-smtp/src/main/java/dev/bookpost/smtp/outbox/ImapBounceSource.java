@@ -36,6 +36,8 @@ import org.slf4j.LoggerFactory;
  * people and other processes can use the same mailbox. After a start, it reads the last seven days again.
  *
  * <p>If fetching, the parser or the handler fails, the message is tried again on later reads, after the new messages.
+ *
+ * <p>After ten failures to fetch or parse a message, it is skipped until the next restart.
  */
 @NullMarked
 public final class ImapBounceSource implements BounceSource {

@@ -8,7 +8,12 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/** Decides which emails to one server are sent as a {@link CommandGroup}, if the server offers it. */
+/**
+ * Decides which emails to one server are sent as a {@link CommandGroup}, if the server offers it.
+ *
+ * <p>The offer is not always true, for example behind an nginx proxy. After a protocol error, a closed connection or
+ * silence, pipelining stays off for ten minutes. Retries are never pipelined.
+ */
 @NullMarked
 final class Pipelining {
 

@@ -34,7 +34,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends finished messages over connections that stay open, and closes any connection that runs out of time. */
+/**
+ * Sends finished messages over connections that stay open, and closes any connection that runs out of time.
+ *
+ * <p>A connection is closed once it has been idle for a send deadline.
+ */
 @NullMarked
 final class SmtpConnectionPool implements AutoCloseable {
 

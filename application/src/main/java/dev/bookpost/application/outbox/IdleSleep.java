@@ -13,6 +13,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Take an interval of an hour, and an email that is refused at 9:00. The dispatcher learns that the retry is due at 9:01,
  * sleeps for a minute, sends it, and then sleeps for an hour. Only the dispatcher's thread may call this class.
+ *
+ * <p>A process also polls three and ten minutes after its start, to find what the old process of a rolling deploy has left.
+ * A resting process counts as running until its next poll is overdue, even if it was killed meanwhile. Until then, emails
+ * that wait for it raise no alert, except through the Prometheus rule {@code MailsWait}.
  */
 @NullMarked
 final class IdleSleep {

@@ -17,6 +17,8 @@ import org.jspecify.annotations.NullMarked;
  * <p>Let your business code depend on this interface, and its unit tests can use the test kit's
  * {@code InMemoryMailOutbox}. The builder returns a {@link JdbcMailOutbox}, which adds the methods for operating the
  * outbox. The {@linkplain dev.bookpost.outbox package overview} has an example.
+ *
+ * <p>With JTA, a routing data source must lead to the same database inside and outside a transaction.
  */
 @NullMarked
 public interface MailOutbox extends AutoCloseable {

@@ -8,6 +8,13 @@ import org.jspecify.annotations.NullMarked;
  * Give it to {@link MailOutboxBuilder#smtpSource}, or declare it as a bean in Spring Boot.
  *
  * <p>All emails use the current server, including those that are already queued. So it cannot choose a server for each tenant.
+ *
+ * <p>The source must be ready at {@code open()} or {@code start()}, or in Spring Boot before the runners. New TLS or OAuth
+ * objects with otherwise equal settings are used after the next failure. They end no pause, because repeated failed logins
+ * can get your host banned.
+ *
+ * <p>The outbox never follows a sender's setters by itself, because code that calls them for each tenant would send one
+ * tenant's emails through another's account.
  */
 @NullMarked
 @FunctionalInterface

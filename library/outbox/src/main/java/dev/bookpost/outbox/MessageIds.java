@@ -21,7 +21,13 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Gives an application's message the Message-ID with which it will be sent, so that the application can match replies. */
+/**
+ * Gives an application's message the Message-ID with which it will be sent, so that the application can match replies.
+ *
+ * <p>After a repeated deduplication key, the message gets the first email's id. It keeps an id that is never sent if that
+ * cannot be read, as under SERIALIZABLE, or if the application has its own store. The sent id also differs if the sending
+ * process has another {@code from} domain, or only one of the two processes combines recipients.
+ */
 @NullMarked
 record MessageIds(Sending sending) {
     /** The ids that we have left in messages. A reused message must not keep one, because it identifies another email. */

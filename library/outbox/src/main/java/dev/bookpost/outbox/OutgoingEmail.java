@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A complete message, or all attachments together, can take a twentieth of the heap, up to 25 MiB. Any heap allows a
  * message of 8 MiB, or attachments of 5 MiB.
+ *
+ * <p>An email's addresses are sent as you spelled them, and so are the builder's {@code from} and {@code replyTo}.
+ * Recipients are tracked, suppressed and erased in lower case.
  */
 @NullMarked
 public final class OutgoingEmail {

@@ -17,7 +17,12 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Writes the results of a search as CSV, newest first. Each batch is read in its own transaction when it is needed. */
+/**
+ * Writes the results of a search as CSV, newest first. Each batch is read in its own transaction when it is needed.
+ *
+ * <p>A cell that a spreadsheet would run as a formula, or drop digits from, starts with an apostrophe. If the database fails
+ * during an export, the file's last line says so.
+ */
 @NullMarked
 public final class EmailExport implements Iterator<byte[]> {
     public static final int MAX_ROWS = 100_000;

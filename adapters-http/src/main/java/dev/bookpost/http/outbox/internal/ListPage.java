@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds emails.
  *
+ * <p>The Undelivered tab has the newest 10,000 emails that bounced or were not sent, and up to 10,000 skipped ones.
+ *
  * @param searched the query, whose range of sequence numbers may leave out older and newer emails
  * @param isExact whether an action on all results would be accepted
  * @param next the cursor of the next page, if there is one

@@ -10,7 +10,12 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Checks HTTP Basic credentials. It never uses the peer's address, because behind a proxy everyone has the same. */
+/**
+ * Checks HTTP Basic credentials. It never uses the peer's address, because behind a proxy everyone has the same.
+ *
+ * <p>The right password is never locked out. A wrong one is answered after a second, but only four requests are delayed at
+ * once, so the password must withstand guessing.
+ */
 @NullMarked
 public final class PasswordGate {
 

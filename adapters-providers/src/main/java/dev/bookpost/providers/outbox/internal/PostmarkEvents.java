@@ -21,7 +21,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Reads Postmark's webhooks. They are not signed, so the password in the webhook's URL is their only proof. */
+/**
+ * Reads Postmark's webhooks. They are not signed, so the password in the webhook's URL is their only proof.
+ *
+ * <p>Postmark keeps a suppression list for each message stream, and only the stream in the provider URL counts. Someone who
+ * leaves a newsletter's stream therefore still gets password resets.
+ */
 @NullMarked
 final class PostmarkEvents implements EventParser {
 

@@ -25,7 +25,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/** Sends through Resend, which recognises a repeated request by its idempotency key for 24 hours. */
+/**
+ * Sends through Resend, which recognises a repeated request by its idempotency key for 24 hours.
+ *
+ * <p>The contents must be identical. If the sender changes after a lost reply, Resend answers 409, and the email stays
+ * uncertain until an event arrives or its attempts run out.
+ */
 @NullMarked
 final class ResendApi implements ProviderApi {
 

@@ -41,7 +41,12 @@ import software.amazon.awssdk.services.sesv2.SesV2ClientBuilder;
 import software.amazon.awssdk.services.sesv2.model.MessageTag;
 import software.amazon.awssdk.services.sesv2.model.SendEmailRequest;
 
-/** Sends MIME messages through Amazon SES. Only this class and {@link SdkTransport} use the AWS SDK, which is optional. */
+/**
+ * Sends MIME messages through Amazon SES. Only this class and {@link SdkTransport} use the AWS SDK, which is optional.
+ *
+ * <p>An SES tag is dropped if its name or value has anything but letters, digits, {@code _} and {@code -}. The names
+ * {@code ses:feedback-id-a} and {@code ses:feedback-id-b} are also allowed.
+ */
 @NullMarked
 final class SesApi implements ProviderApi {
 

@@ -14,7 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** What the errors of Amazon SES mean. */
+/**
+ * What the errors of Amazon SES mean.
+ *
+ * <p>"Illegal address" can be about the sender, the Reply-To or a display name, so the email is retried unless the error
+ * names its recipient.
+ */
 @NullMarked
 final class SesReplies {
 

@@ -22,7 +22,12 @@ import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The waits for the store at shutdown. Reading it has no time limit of its own, so they run on another thread. */
+/**
+ * The waits for the store at shutdown. Reading it has no time limit of its own, so they run on another thread.
+ *
+ * <p>The wait for due emails ends once a failure is four seconds old. It ends at once if the login is refused, no server is
+ * configured or sending is paused.
+ */
 @NullMarked
 final class Drain {
 

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * The writes in an application's transaction, which may be in REPEATABLE READ. There a plain SELECT reads an old
  * snapshot, and locking a row that does not exist blocks other inserts. Nothing is retried, because a deadlock has rolled
  * back the application's work too.
+ *
+ * <p>If the snapshot shows an email in flight, a withdrawal checks on a second connection, and returns false if the pool has
+ * none within three seconds. Operators' actions, bounces and events wait for a transaction that has withdrawn their email.
  */
 @NullMarked
 record CallerWrites(DSLContext db, @Nullable String subject) {

@@ -46,7 +46,13 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The library's outbox in MySQL, MariaDB or H2. {@link Sql} explains how it stays out of the application's way. */
+/**
+ * The library's outbox in MySQL, MariaDB or H2. {@link Sql} explains how it stays out of the application's way.
+ *
+ * <p>{@code stats()} and {@code list} read all unfinished emails in an index. Listing a rare final state, such as
+ * {@code EXPIRED}, can read the whole history. Shared contents stay until the hourly cleanup if their last email is
+ * withdrawn.
+ */
 @NullMarked
 public final class MysqlOutboxStore implements OperatorStore {
 

@@ -26,7 +26,12 @@ import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Composes each email as for a mail server, and stores it instead of sending it. */
+/**
+ * Composes each email as for a mail server, and stores it instead of sending it.
+ *
+ * <p>A capture does not end an outage, lift a suppression or count toward the rate limit. If the database refuses to store a
+ * capture, the email stays queued and is retried for three days.
+ */
 @NullMarked
 public record CaptureGateway(MessageWriter writer, CaptureRepository repository, PayloadCipher cipher)
         implements MailGateway {

@@ -14,7 +14,11 @@ import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the operator, at most once a day, that one address is getting very many emails. An idle outbox is not checked. */
+/**
+ * Tells the operator, at most once a day, that one address is getting very many emails. An idle outbox is not checked.
+ *
+ * <p>The check reads the newest 10,000 emails, so it can miss a slow loop in an outbox that sends more than that in a day.
+ */
 @NullMarked
 public final class FloodAlert {
     /** Log filters know this name. */

@@ -28,6 +28,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Take an email that dies at 9:00, and eight that are delayed from 9:10. The first is reported at once, and the others at
  * 10:00: as delayed if they are still waiting, and otherwise as sent late. All times are the database's.
+ *
+ * <p>A report leaves out dead emails that someone has already resent or discarded, and counts up to 10,000 of each kind. It
+ * looks for expired, skipped and late emails among the last 100,000 that finished, and for bounces among the last 100,000
+ * bounces and complaints.
  */
 @NullMarked
 final class ProblemReports {

@@ -18,7 +18,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the operator when sending stops or a pause is forgotten, daily while that lasts, and what was lost when it recovers. */
+/**
+ * Tells the operator when sending stops or a pause is forgotten, daily while that lasts, and what was lost when it recovers.
+ *
+ * <p>A limit on one sender or recipient looks like a stop until someone else's email is accepted. After the recovery from
+ * such a stop, a quota or a refusal is not called a stop again for a day, as long as emails from before the recovery are
+ * still waiting. The next report counts all delayed emails instead, so "recovered" is corrected within an hour.
+ */
 @NullMarked
 final class StopAlerts {
     /** A change must last this long, so that a restart or a single dropped connection alerts nobody. */

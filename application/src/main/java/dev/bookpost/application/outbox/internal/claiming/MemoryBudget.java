@@ -11,6 +11,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>An email is admitted while any of the budget is left, so the total can exceed it by one email. Requiring an email to
  * fit would let a stream of smaller ones hold it back indefinitely.
+ *
+ * <p>A dispatcher stops loading emails of over 512 KiB once they fill 1/32 of the heap, and has a second allowance of the
+ * same size for those of 32 to 512 KiB. It never loads an email whose stored contents exceed an eighth of its heap (at least
+ * 28 MiB, at most 256 MiB).
  */
 @NullMarked
 public final class MemoryBudget {

@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles a provider's webhook request, for any HTTP framework. Several threads may call it at once. */
+/**
+ * Handles a provider's webhook request, for any HTTP framework. Several threads may call it at once.
+ *
+ * <p>Anybody can call it, so a body may have 1 MiB and take 15 seconds, and all bodies over 8 KiB share 4 MiB. In the
+ * starter and the library, a client that stops sending still occupies a request thread until the server's read timeout.
+ */
 @NullMarked
 public final class ReceiveEventsUseCase {
     /** Log filters know this name. */

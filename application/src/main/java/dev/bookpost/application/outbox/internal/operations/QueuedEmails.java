@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * The queued emails of a bulk discard: those that are waiting, and those whose lease has ended because their process crashed.
  * They are read from the newest to the oldest in short transactions, so a discard ends even while a bug keeps enqueueing.
  *
+ * <p>Only the number of emails is compared with what the operator confirmed. If 100 were counted, and then one is sent while
+ * an older one joins the queue, all 100 are discarded. If one joins during the discard, one of the 101 stays queued.
+ *
  * @param subject null for any
  */
 @NullMarked

@@ -16,6 +16,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Matches the emails whose kept subject contains a text, in any letter case. The database cannot compare encrypted subjects, so
  * callers apply this to one batch at a time.
+ *
+ * <p>An address in a kept subject is shortened to its domain, so a search for the whole address finds nothing.
  */
 @NullMarked
 public record SubjectFilter(String text, MailPreview preview) {

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives each email of one claim a provider and an idempotency key, and stores both in the claim's transaction. An
  * uncertain email keeps its key, and waits for its provider, which alone can recognise the repeat.
+ *
+ * <p>A key is trusted for 23 hours, and the wait for the provider lasts an hour. After that hour, an email with only one
+ * attempt left takes the fallback if that is ready. It stays with the primary in three cases: the primary has since accepted
+ * another email from its sender, the primary would recognise a repeat, or an operator chooses Retry now.
  */
 @NullMarked
 public final class ProviderAssignments {

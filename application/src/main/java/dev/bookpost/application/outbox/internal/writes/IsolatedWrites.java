@@ -17,7 +17,13 @@ import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes one email in a transaction of its own. If the database rejects the write, simpler forms of it are tried. */
+/**
+ * Writes one email in a transaction of its own. If the database rejects the write, simpler forms of it are tried.
+ *
+ * <p>If a finished email cannot be recorded, it is deleted without history, and its deduplication key expires one retention
+ * period after the enqueue. If that fails too, it becomes dead as {@code UNSENDABLE}. A row that rejects every change is
+ * left as it is.
+ */
 @NullMarked
 public final class IsolatedWrites {
 

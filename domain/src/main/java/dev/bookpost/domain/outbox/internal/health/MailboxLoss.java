@@ -15,6 +15,8 @@ import org.jspecify.annotations.NullMarked;
  * An email that was lost to a bad or full mailbox, or to a suppressed address. Such losses are routine unless they are widespread
  * or {@linkplain RepeatedLosses repeated}.
  *
+ * <p>They are widespread if they affect at least three addresses and outnumber the delivered emails of that hour or day.
+ *
  * @param mailbox the recipient's address; empty if it is not known
  * @param wasSkipped whether its address was already suppressed, so that it was not tried
  * @param finishedAt when the email was sent, discarded or given up

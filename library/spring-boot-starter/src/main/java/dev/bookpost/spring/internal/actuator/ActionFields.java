@@ -6,7 +6,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.util.Assert;
 
-/** Which conditions each Actuator action applies. It refuses the others, because ignoring one would do more than was asked. */
+/**
+ * Which conditions each Actuator action applies. It refuses the others, because ignoring one would do more than was asked.
+ *
+ * <p>The two bulk actions require {@code dryRun}, or misspelling it would start a real run. The others have no dry run, and
+ * refuse one.
+ */
 @NullMarked
 final class ActionFields {
 

@@ -14,6 +14,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * Sees the calls to one bean's {@code @Async} methods while they are still on the caller's thread. If that has a writable
  * transaction, the call either waits for the commit, or is marked so that an email from it causes a warning.
+ *
+ * <p>A method that returns a {@code Future} starts at once, because the caller may wait for it. With nested transactions on
+ * two data sources, the call waits only for the inner one. Before Spring Boot 3.4, a call in a {@code NESTED} transaction
+ * starts even if only that nested transaction rolled back.
  */
 @NullMarked
 record AsyncMailInterceptor(String bean, BooleanSupplier waitsForCommit) implements MethodInterceptor {

@@ -27,6 +27,8 @@ import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 /**
  * Puts {@link AsyncMailInterceptor} around {@code @Async} methods, and decides which beans {@code async-after-commit} applies
  * to. It has no order, so that it runs after the post-processor that creates their proxies.
+ *
+ * <p>A bean that reaches the sender only by publishing an event or calling {@code getBean} is not found.
  */
 @NullMarked
 public final class AsyncMailPostProcessor implements BeanPostProcessor, SmartInitializingSingleton {

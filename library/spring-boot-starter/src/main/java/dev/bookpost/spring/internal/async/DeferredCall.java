@@ -11,7 +11,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** A call to an {@code @Async} method, which is handed to its executor only if the caller's transaction commits. */
+/**
+ * A call to an {@code @Async} method, which is handed to its executor only if the caller's transaction commits.
+ *
+ * <p>If the executor rejects it, the call runs on the committing thread, which still holds its connection, and any exception
+ * is only logged. An executor with a discard policy loses it silently.
+ */
 @NullMarked
 final class DeferredCall implements TransactionSynchronization {
 

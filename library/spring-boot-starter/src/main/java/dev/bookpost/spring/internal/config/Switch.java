@@ -8,7 +8,12 @@ import org.springframework.core.convert.ConversionException;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.core.env.Environment;
 
-/** The properties that decide which beans exist. They take every spelling of a boolean that Spring binds, such as {@code yes}. */
+/**
+ * The properties that decide which beans exist. They take every spelling of a boolean that Spring binds, such as {@code yes}.
+ *
+ * <p>For {@code enabled}, {@code tracing}, {@code webhooks} and {@code console.enabled}, an empty or unreadable value means
+ * {@code false}, with a warning. For {@code dispatch} and {@code mail-sender}, it stops startup.
+ */
 @NullMarked
 public enum Switch {
     ENABLED("enabled", true),

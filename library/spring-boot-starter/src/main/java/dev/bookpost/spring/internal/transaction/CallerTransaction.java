@@ -24,6 +24,10 @@ import org.springframework.util.ClassUtils;
  * <p>For example, an application saves a member, sends an email and catches the exception. PostgreSQL aborts a transaction
  * at its first error, and then answers COMMIT with a rollback, so the member would be lost. A savepoint limits the failure
  * to our statements. If the savepoint is gone too, as after a deadlock on MySQL, the application's commit throws.
+ *
+ * <p>If the database refuses the savepoint, as MariaDB does after reading an Aria table, the email is stored without one. A
+ * database failure then makes the commit throw, and an invalid message leaves the earlier ones of its call queued. The same
+ * holds for pgjdbc 42.7.9 with {@code autosave=always&cleanupSavepoints=true}, which releases the savepoint by itself.
  */
 @NullMarked
 record CallerTransaction(DataSource dataSource) {
