@@ -10,7 +10,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks the three promises against generated failures. {@code -Dsimulation.seed=N} repeats one run. */
+/**
+ * Checks the three promises against generated failures. {@code -Dsimulation.seed=N} repeats one run.
+ *
+ * <p>{@code Scenario} generates the traffic, the set-up and the failures from a seed, with real reply lines that go
+ * through the SMTP adapter's parser. {@code Promises} checks the result, using only the injected failure, the settings
+ * and the documented limits.
+ */
 @Tag("slow")
 class GeneratedFailuresTest {
 

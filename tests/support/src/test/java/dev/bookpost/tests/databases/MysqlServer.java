@@ -19,7 +19,7 @@ import org.testcontainers.containers.GenericContainer;
 
 /**
  * A MariaDB or MySQL server for tests, with a latin1 default character set and a zone other than UTC unless it was given
- * as a URL. The property {@code test.mariadb} or {@code test.mysql} chooses it, as CONTRIBUTING.md explains.
+ * as a URL. The property {@code test.mariadb} or {@code test.mysql} chooses it, as tests/README.md explains.
  */
 public final class MysqlServer implements AutoCloseable {
 
@@ -94,7 +94,7 @@ public final class MysqlServer implements AutoCloseable {
         return LocalMysql.find(name)
                 .orElseThrow(
                         () -> new IllegalStateException(name + " is not installed. Install it, start Docker, or set -D"
-                                + property + " to its path or to a JDBC URL. See CONTRIBUTING.md"));
+                                + property + " to its path or to a JDBC URL. See tests/README.md"));
     }
 
     private static String rootUrl(Product product, String host, int port) {

@@ -11,15 +11,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The commands in CONTRIBUTING.md break silently when a module or a test class is moved or renamed. */
+/** The commands for contributors break silently when a module or a test class is moved or renamed. */
 class ContributingTest {
 
     @Test
     void every_module_and_test_class_in_a_command_exists() throws IOException {
-        List<String> commands = Files.readString(Shell.PROJECT.resolve("CONTRIBUTING.md"))
-                .lines()
-                .filter(line -> line.contains("./bookpost "))
-                .toList();
+        String guide = Files.readString(Shell.PROJECT.resolve("CONTRIBUTING.md"))
+                + Files.readString(Shell.PROJECT.resolve("tests/README.md"));
+        List<String> commands =
+                guide.lines().filter(line -> line.contains("./bookpost ")).toList();
 
         assertThat(commands).anyMatch(command -> command.contains(" -pl ") && command.contains(" -Dtest="));
         for (String command : commands) {

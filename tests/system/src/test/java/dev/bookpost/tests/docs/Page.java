@@ -26,7 +26,7 @@ record Page(Path file, String text) {
     /** Returns the pages in the project's root and under docs, and the READMEs of the example and the benchmarks. */
     static List<Page> all() throws IOException {
         List<Page> pages = new ArrayList<>();
-        for (String folder : List.of("", "docs", "library/examples/reservations", "tests/bench")) {
+        for (String folder : List.of("", "docs", "library/examples/reservations", "tests", "tests/bench")) {
             int depth = folder.equals("docs") ? Integer.MAX_VALUE : 1;
             try (Stream<Path> files = Files.walk(Shell.PROJECT.resolve(folder), depth)) {
                 for (Path file :
