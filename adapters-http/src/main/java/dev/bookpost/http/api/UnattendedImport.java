@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * is valid only without those columns, it is imported without them, and the first warning says why. The same
  * happens if they make a pass expire before it starts, and the known columns alone give more passes.
  *
+ * <p>A different name at the address of a staff account, or of an account that has a password, is added as a family
+ * member.
+ *
  * @param importer previews or saves a file, all or nothing
  */
 @NullMarked

@@ -35,7 +35,14 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import org.jspecify.annotations.NullMarked;
 
-/** Answers a request with a CSV download. The byte order mark makes Excel read it as UTF-8. */
+/**
+ * Answers a request with a CSV download. The byte order mark makes Excel read it as UTF-8.
+ *
+ * <p>Cells that a spreadsheet would run as formulas, or from which it would drop digits, get a leading apostrophe,
+ * which the import removes.
+ *
+ * <p>An unknown status is not applied as a filter, and the response names it in {@code Bookpost-Ignored-Parameters}.
+ */
 @NullMarked
 public record CsvExport(Exports exports, Member reader, Texts texts) {
     private static final int BATCH = 1_000;

@@ -7,7 +7,12 @@ import io.javalin.http.Context;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** The passes that are running out, so that staff can ask their members to renew. */
+/**
+ * The passes that are running out, so that staff can ask their members to renew.
+ *
+ * <p>Those are the passes with at most two visits or 14 days left, and those used up in the last 14 days, unless they
+ * were for a single visit. A pass leaves the list once the member has renewed it.
+ */
 @NullMarked
 record PassListPage(Pages pages) {
     private static final int PAGE_SIZE = 50;

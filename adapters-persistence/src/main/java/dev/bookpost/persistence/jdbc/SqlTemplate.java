@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Values that vary are named parameters, made with {@link #parameter} or {@link DSL#param}. All others are inlined.
  * A SELECT must list its columns.
+ *
+ * <p>jOOQ's execute listeners do not see these queries.
  */
 @NullMarked
 public final class SqlTemplate {

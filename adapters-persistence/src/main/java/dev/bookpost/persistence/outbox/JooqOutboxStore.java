@@ -53,7 +53,13 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The outbox in PostgreSQL, for both the service and the library. */
+/**
+ * The outbox in PostgreSQL, for both the service and the library.
+ *
+ * <p>A trigger deletes shared contents. It also covers emails that an earlier release removes. It takes no lock,
+ * because settling must never wait for an application's transaction, so hourly retention deletes what a race leaves
+ * behind.
+ */
 @NullMarked
 public final class JooqOutboxStore implements OperatorStore {
 

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Emails members about their bookings, and the studio about requests that need approval.
  *
+ * <p>A request is written in the language of its recipient's account. If the address has no account, it is in Korean
+ * when the studio has only a Korean name, and otherwise in the first operator's language.
+ *
  * @param operators where approval requests are sent, if anywhere
  * @param confirmedEmailOnly whether a booking waits until its member's address is confirmed
  */

@@ -29,7 +29,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The members as staff manage them. */
+/**
+ * The members as staff manage them.
+ *
+ * <p>Member search ignores case, accents, hyphens, name order and phone formatting, and "Mueller" finds "Müller".
+ */
 @NullMarked
 public record MemberDirectory(Transactions transactions, Reminders reminders, Clock clock) {
     public List<Member> byName(Member reader, String query, int offset, int limit) {

@@ -17,6 +17,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Erases a member from the outbox. Anybody can type somebody else's address into an account, so emails that are not
  * about the account are erased only if the address is confirmed, belongs to staff, or is erased by an operator.
+ *
+ * <p>If there are no other emails, the address is always erased.
  */
 @NullMarked
 final class EmailErasure {

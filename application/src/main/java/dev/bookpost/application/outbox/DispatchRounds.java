@@ -30,6 +30,9 @@ import org.slf4j.LoggerFactory;
 /**
  * What a {@link Dispatcher} does in each round: it settles results, renews leases and claims emails for the workers. It
  * starts no thread and never waits, so a simulation can drive it. One thread runs the rounds.
+ *
+ * <p>A dispatcher keeps up to two batches waiting for its workers. While they finish a batch within 50 ms, it keeps
+ * three and settles on a second thread, so it then uses two database connections.
  */
 @NullMarked
 final class DispatchRounds {

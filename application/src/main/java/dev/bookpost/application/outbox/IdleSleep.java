@@ -17,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
  * <p>A process also polls three and ten minutes after its start, to find what the old process of a rolling deploy has left.
  * A resting process counts as running until its next poll is overdue, even if it was killed meanwhile. Until then, emails
  * that wait for it raise no alert, except through the Prometheus rule {@code MailsWait}.
+ *
+ * <p>A resting dispatcher dates its report in the future. That needs no new column, and earlier releases read it as a
+ * running dispatcher too. Only a healthy report is extended, so a problem cannot outlive a process that is killed.
  */
 @NullMarked
 final class IdleSleep {

@@ -28,7 +28,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Issues, edits, lists and revokes passes. */
+/**
+ * Issues, edits, lists and revokes passes.
+ *
+ * <p>An edit cannot make a pass's total less than the visits that are already used or booked.
+ */
 @NullMarked
 public record Passes(Transactions transactions) {
     private static final int FEW_VISITS = 2;

@@ -24,7 +24,15 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** The monthly figures of a studio. */
+/**
+ * The monthly figures of a studio.
+ *
+ * <p>Only confirmed bookings count, and an archived resource counts up to the month in which it was archived.
+ *
+ * <p>A booking counts in the month in which it starts, but its time is divided between the months. A week from 31
+ * December, 20:00 adds four hours to December and the rest to January. The export includes every booking that overlaps
+ * the month, so both exports list it.
+ */
 @NullMarked
 public record MonthlyReports(Transactions transactions) {
     /** Whole days can be longer when the clocks change. */

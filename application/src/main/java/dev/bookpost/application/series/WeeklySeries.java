@@ -43,7 +43,16 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Books the same local time every week. Each date is an ordinary booking; the member gets one summary. */
+/**
+ * Books the same local time every week. Each date is an ordinary booking; the member gets one summary.
+ *
+ * <p>Approving or rejecting any date decides all of them, except for a date that was rescheduled on its own or is
+ * closed.
+ *
+ * <p>A date that is moved individually gets the usual emails, which can arrive before the summary if the summary is
+ * being retried. Once a cancellation summary exists, an earlier summary that is dead cannot be retried, because it
+ * would list cancelled dates.
+ */
 @NullMarked
 public record WeeklySeries(Transactions transactions, Approvals approvals, Clock clock) {
     private static final int MAX_WEEKS = 52;

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps new and moved bookings from taking a seat that belongs to someone on a waitlist. Such a seat exists between the
  * moment a skipped person becomes eligible, for example through a new pass, and the next {@link Waitlists#review}.
+ *
+ * <p>That takes up to five seconds, during which not even staff can book the seat.
  */
 @NullMarked
 public record WaitlistPriority() implements BookingListener {

@@ -45,7 +45,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** Joining and leaving waitlists, and accepting an offered seat. */
+/**
+ * Joining and leaving waitlists, and accepting an offered seat.
+ *
+ * <p>An unconfirmed member's request to join a waitlist holds no place in line. Otherwise made-up addresses could fill
+ * the waitlist.
+ */
 @NullMarked
 public record Waitlists(Transactions transactions, Approvals approvals, Clock clock) {
     private static final int MAX_PER_MEMBER = 50;

@@ -19,6 +19,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A backup that is still being written, readable only by its owner. It is locked meanwhile, so a later backup can tell
  * it from the file of a process that was killed.
+ *
+ * <p>A killed backup leaves a hidden {@code .partial} file, which the next backup to that directory removes (after a
+ * day, if it is empty).
  */
 @NullMarked
 final class PartialFile implements AutoCloseable {

@@ -13,6 +13,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A transaction for migrations, backups and restores, whose statements may take any time, or for a quick check before
  * them. It uses one connection and leaves no session state behind. Closing it rolls back uncommitted work.
+ *
+ * <p>Without a timeout, only TCP keepalive detects a lost connection.
  */
 @NullMarked
 public final class MaintenanceTransaction implements AutoCloseable {

@@ -8,7 +8,12 @@ import org.flywaydb.core.api.FlywayException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Runs schema changes atomically and one at a time, however many processes start together. */
+/**
+ * Runs schema changes atomically and one at a time, however many processes start together.
+ *
+ * <p>Requests queue up behind a migration that waits for a lock, so it waits at most 1.5 s for each. It then rolls back
+ * and retries, with pauses of up to 30 s.
+ */
 @NullMarked
 public final class Migrator {
 

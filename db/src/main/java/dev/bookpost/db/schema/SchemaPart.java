@@ -10,7 +10,12 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.jspecify.annotations.NullMarked;
 
-/** A folder of migrations with its own Flyway history. The parts are listed in the order in which they are applied. */
+/**
+ * A folder of migrations with its own Flyway history. The parts are listed in the order in which they are applied.
+ *
+ * <p>The booking part expects a UTF-8 database. In another encoding, member search is not indexed, and no longer
+ * ignores accents, name order or phone formats. The extension {@code btree_gist} can be in any schema.
+ */
 @NullMarked
 public enum SchemaPart {
     OUTBOX,

@@ -13,6 +13,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Warns about roles that got access to our tables without anyone deciding so. Some hosted services grant every new table
  * and function to the roles of their public API. Nothing is revoked, because the access may be intended.
+ *
+ * <p>The check covers roles that default privileges name, and {@code PUBLIC}, {@code anon}, {@code anonymous},
+ * {@code web_anon} and {@code authenticated}, but never Bookpost's own role.
  */
 @NullMarked
 final class UnintendedGrants {

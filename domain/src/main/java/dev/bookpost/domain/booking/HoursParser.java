@@ -18,7 +18,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** Reads one day's opening hours as people write them, and asks when they have more than one likely meaning. */
+/**
+ * Reads one day's opening hours as people write them, and asks when they have more than one likely meaning.
+ *
+ * <p>Overnight hours longer than 12 hours are stored as two spans, so {@code 11am-2am} becomes
+ * {@code 11:00-23:00, 23:00-02:00}. Bookings can cross from one to the other, but the start times of the second span
+ * are counted from 23:00.
+ */
 @NullMarked
 final class HoursParser {
     private static final Pattern TIME =

@@ -10,6 +10,11 @@ import org.jspecify.annotations.NullMarked;
 /**
  * All the storage that a running outbox needs. {@link #call} provides the transactions for claiming and settling, and
  * every other method runs in a transaction of its own. Implementations must be thread-safe.
+ *
+ * <p>Some ports are optional. Delivery events, a fallback and idempotency keys that change after a failure need a
+ * {@code DeliveryRepository}. A {@code WaitRepository} reports delayed emails and lets held ones sleep, and a
+ * {@code RecipientTally} has the counts behind {@code max-per-recipient}. Only the built-in stores find bounced and
+ * suppressed emails for reports.
  */
 @NullMarked
 public interface OutboxStore extends OutboxTransactions {

@@ -14,7 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Decodes a CSV file in any of the encodings that English and Korean spreadsheets save. */
+/**
+ * Decodes a CSV file in any of the encodings that English and Korean spreadsheets save.
+ *
+ * <p>A UTF-8 file may contain individual lines in CP949 or Windows-1252.
+ */
 @NullMarked
 final class CsvEncoding {
     /** An accented Latin letter can look like one CP949 syllable, but not like a whole Korean word. */

@@ -17,7 +17,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
-/** A decoded member list with its heading row, which may come after title rows, and the likely meaning of each column. */
+/**
+ * A decoded member list with its heading row, which may come after title rows, and the likely meaning of each column.
+ *
+ * <p>Unknown headings for visits and dates are read by their words, in any order. {@code Punches remaining} names a unit
+ * and says that it is left, and {@code Activation Date} names a start. Such a column is used only if every word is
+ * understood, every cell is valid, and no other column has that meaning. So {@code Guest visits left} is skipped, as is
+ * an {@code Activated} column of Yes and No.
+ *
+ * <p>A row can have 65,536 characters. A 256 MB heap is enough for the largest file.
+ */
 @NullMarked
 public final class CsvTable {
     private static final int MAX_TITLE_LINES = 50;

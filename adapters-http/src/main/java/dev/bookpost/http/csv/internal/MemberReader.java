@@ -22,7 +22,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and validates the rows of a member list, given the meaning of each column. */
+/**
+ * Reads and validates the rows of a member list, given the meaning of each column.
+ *
+ * <p>Of several phone columns, the first filled one is used, mobile first. Empty cells keep the saved value. A file
+ * without names can only update members by address.
+ *
+ * <p>A phone number can have 100 characters, and {@code 1012345678} gets its leading zero back. A masked number, name
+ * or address is an error. Visits can be written as {@code 7}, {@code 7.0}, {@code 7,00} or {@code 1,000}.
+ */
 @NullMarked
 public final class MemberReader {
     private static final int MAX_ROWS = 50_000;

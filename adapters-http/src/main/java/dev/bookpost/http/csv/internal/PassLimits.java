@@ -6,7 +6,13 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** Recognises what a member list says against a pass, such as a refund, and the columns that might say so. */
+/**
+ * Recognises what a member list says against a pass, such as a refund, and the columns that might say so.
+ *
+ * <p>By default, {@code Status: Refunded}, an unknown status and the note "Refunded in March" give no pass.
+ * {@code Payment: PayPal}, the note "Frozen shoulder" and the name "Bia Paz (refunded)" give one. The preview asks
+ * about all of these. The API cannot ask, so it uses the default and reports a warning.
+ */
 @NullMarked
 final class PassLimits {
     private static final String ENDED_EN =

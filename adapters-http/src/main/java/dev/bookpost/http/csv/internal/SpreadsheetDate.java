@@ -14,7 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Reads a date in any of the forms in which English and Korean spreadsheets save one. */
+/**
+ * Reads a date in any of the forms in which English and Korean spreadsheets save one.
+ *
+ * <p>Examples are {@code 2027-03-14}, {@code 2027. 3. 14.}, {@code 20270314}, {@code 14/03/2027}, {@code 14-Mar-27},
+ * {@code March 14, 2027} and the serial number {@code 46460}. Times are ignored, and two-digit years are 2000 to 2099.
+ */
 @NullMarked
 final class SpreadsheetDate {
     private static final int MAX_LENGTH = 60;

@@ -12,7 +12,12 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Makes sure that a visit which the studio's change gives back can still be used. The member must be locked. */
+/**
+ * Makes sure that a visit which the studio's change gives back can still be used. The member must be locked.
+ *
+ * <p>That applies when the studio cancelled or rejected the booking, closed its time or let the request expire, and
+ * when the member cancelled or moved it after a change by the studio. A revoked pass stays revoked.
+ */
 @NullMarked
 public record PassExtension(Transaction tx) {
     private static final int MAX_WEEKS = 52;

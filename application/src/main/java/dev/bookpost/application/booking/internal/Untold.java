@@ -36,6 +36,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the members whose session is not what they expect. It compares each live booking with its resource as it is now,
  * so it does not matter which edit, or which release, made the difference.
+ *
+ * <p>Changing the room from A to B and back to A sends nothing, and the same goes for the other details. However,
+ * a member who was told about room B in between, for example by a reminder, is told about room A. Entering the studio's
+ * first address or adding a translation does not count as a new location.
+ *
+ * <p>{@code booking_notice} and {@code booking_change} say what each member knows. The call list, the settings pages
+ * and the job that emails a day ahead all read the result. Once a change has an email, a row in {@code member_call}
+ * follows its state.
  */
 @NullMarked
 public record Untold(Transaction tx, Instant now) {

@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prepares each step of the demo's tour, and reads its result from the outbox and the inbox. There is one mail server, so all
  * browsers share one tour. It is kept in memory, like the inbox.
+ *
+ * <p>The tour's page and the inbox can simulate five failures, in any order. When you end one or start another,
+ * Bookpost lifts the suppression that it caused, and retries the waiting emails at once. The demo's retry delay is five
+ * seconds instead of a minute. The usual rules apply, so a third refused email in a row counts as an outage, and does
+ * not become dead.
  */
 public final class Tour {
     private static final Page.Request NEWEST = new Page.Request(null, 1);

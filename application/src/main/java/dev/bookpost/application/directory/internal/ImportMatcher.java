@@ -22,7 +22,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which member each person in a file is: by address, or else by name and phone number. */
+/**
+ * Decides which member each person in a file is: by address, or else by name and phone number.
+ *
+ * <p>Matching ignores case, spacing and punctuation. An international phone number also matches its national form, with
+ * or without leading zeros, so {@code +82 10-1234-5678} matches {@code 010-1234-5678}.
+ *
+ * <p>A line with an address, and a walk-in's name and phone number, gives the walk-in that address. If the name and
+ * number are those of a member at another address, it adds a member, who gets no pass if the other's balance was
+ * imported before. A line with a relative's address and no number matches the member of that name who has their own
+ * address.
+ */
 @NullMarked
 final class ImportMatcher {
 

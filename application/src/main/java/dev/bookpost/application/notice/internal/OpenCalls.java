@@ -23,7 +23,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Builds the call list: changes whose email has not been accepted, and news about near sessions that has no email yet. */
+/**
+ * Builds the call list: changes whose email has not been accepted, and news about near sessions that has no email yet.
+ *
+ * <p>The list shows up to 100 members, each with up to 60 changes whose email did not reach them. More appear as you
+ * mark those as told.
+ *
+ * <p>An entry is removed when its email is accepted, staff mark it as told, a later change replaces it, or the member
+ * books that time again. Otherwise it stays for 30 days after the session.
+ */
 @NullMarked
 record OpenCalls(Transaction tx, CallRepository stored, Instant now) {
     private static final Comparator<Change> BY_START =

@@ -30,7 +30,12 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Moves what is left at a class's old times after its hours have changed: bookings, waitlists and substitutes. */
+/**
+ * Moves what is left at a class's old times after its hours have changed: bookings, waitlists and substitutes.
+ *
+ * <p>A session that has a substitute and no bookings passes the substitute on as soon as the hours are saved, unless
+ * several new sessions could be its replacement.
+ */
 @NullMarked
 public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
     /** The move is one transaction, during which nobody can book the class. */

@@ -20,7 +20,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Replaces what was guessed when a class's hours changed with the new times that staff have chosen. */
+/**
+ * Replaces what was guessed when a class's hours changed with the new times that staff have chosen.
+ *
+ * <p>A booking that stays keeps all of its held seats, and so does one that you leave for later. For example, seats are
+ * held on Wednesday and Thursday, and four of five members move to Wednesday. Thursday then releases four seats, and
+ * both days still hold one for the fifth member. A booking at an old time also takes a seat in every session that it
+ * overlaps.
+ */
 @NullMarked
 record MoveDecision(
         Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves, List<Successor> guessed, Instant now) {

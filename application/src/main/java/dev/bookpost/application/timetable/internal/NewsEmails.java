@@ -26,7 +26,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Emails what {@link Untold} found, and has the call list follow those emails. */
+/**
+ * Emails what {@link Untold} found, and has the call list follow those emails.
+ *
+ * <p>A member's emails about one resource's new details, called-off dates and moved sessions are sent in order, and
+ * each says when it was decided. A dead one cannot be retried once a later one exists, because its outdated details
+ * would arrive last. The member stays on the call list instead.
+ */
 @NullMarked
 record NewsEmails(BookingLocks locks, Instant now) {
     /** Returns the group that keeps a member's notices about one resource in order. */

@@ -12,7 +12,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds the upcoming bookings that no longer fit their resource's hours, start times or lengths, or whose class is archived. */
+/**
+ * Finds the upcoming bookings that no longer fit their resource's hours, start times or lengths, or whose class is
+ * archived.
+ *
+ * <p>The settings page lists the first 500.
+ */
 @NullMarked
 public final class OffSchedule {
     private OffSchedule() {}

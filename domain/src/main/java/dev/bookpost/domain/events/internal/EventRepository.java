@@ -11,6 +11,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>There is always an oldest entry, which only marks the start of the feed: at first a placeholder, and later the newest
  * event that has expired. A cursor has therefore missed nothing exactly if its own entry still exists.
+ *
+ * <p>Ordering by transaction id instead would make readers wait for every open transaction.
  */
 @NullMarked
 public interface EventRepository {

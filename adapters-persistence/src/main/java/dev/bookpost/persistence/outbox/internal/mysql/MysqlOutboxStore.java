@@ -52,6 +52,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code stats()} and {@code list} read all unfinished emails in an index. Listing a rare final state, such as
  * {@code EXPIRED}, can read the whole history. Shared contents stay until the hourly cleanup if their last email is
  * withdrawn.
+ *
+ * <p>It keeps times as numbers and text as bytes, which no driver or server setting converts.
  */
 @NullMarked
 public final class MysqlOutboxStore implements OperatorStore {
