@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 final class LimitedTransactions implements Transactions {
 
     private static final int RESERVED_CONNECTIONS = 2;
-    private static final int RESERVED_FOR_READERS = 2;
+    private static final int MAX_RESERVED_FOR_READERS = 2;
     private static final int MAX_WAITING = 200;
     private static final long MAX_WAIT_SECONDS = 5;
 
@@ -29,8 +29,9 @@ final class LimitedTransactions implements Transactions {
 
     LimitedTransactions(Transactions next, int poolSize) {
         this.next = next;
-        connections = new Semaphore(Math.max(1, poolSize - RESERVED_CONNECTIONS), true);
-        writers = new Semaphore(Math.max(1, poolSize - RESERVED_CONNECTIONS - RESERVED_FOR_READERS), true);
+        int forRequests = Math.max(1, poolSize - RESERVED_CONNECTIONS);
+        connections = new Semaphore(forRequests, true);
+        writers = new Semaphore(forRequests - Math.min(MAX_RESERVED_FOR_READERS, forRequests / 3), true);
     }
 
     @Override

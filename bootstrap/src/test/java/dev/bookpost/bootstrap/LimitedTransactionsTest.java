@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LimitedTransactionsTest {
@@ -26,6 +28,21 @@ class LimitedTransactionsTest {
         Transactions limited = new LimitedTransactions(DIRECT, poolSize);
         assertThat(limited.<String>callAsWriter(tx -> "written")).isEqualTo("written");
         assertThat(limited.<String>call(tx -> "read")).isEqualTo("read");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 2", "5, 2", "7, 4", "8, 4", "10, 6"})
+    void readers_get_at_most_a_third_of_the_connections_to_themselves(int poolSize, int writers) {
+        Transactions limited = new LimitedTransactions(DIRECT, poolSize);
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        try {
+            // Only a writer that has its permits waits without a time limit.
+            assertThat(Stream.generate(() -> startWriter(limited, released)).limit(poolSize))
+                    .filteredOn(Thread.State.WAITING::equals)
+                    .hasSize(writers);
+        } finally {
+            released.complete(true);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.bookpost.http.pages;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.timetable.internal.Announcements;
@@ -17,7 +18,6 @@ import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.text.Times;
 import dev.bookpost.http.UseCases;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +93,13 @@ record Reach(UseCases useCases, Page page) {
 
     CallList toCall(Filter filter) {
         List<CallRepository.Call> open = useCases.factory().calls().open(reader(), filter, MAX_CALLS + 1);
-        Map<UUID, Resource> resources = new HashMap<>();
+        List<UUID> resourceIds = open.stream()
+                .flatMap(call -> call.changes().stream())
+                .map(CallRepository.Change::resourceId)
+                .distinct()
+                .toList();
+        Map<UUID, Resource> resources = useCases.resources().getAll(resourceIds).stream()
+                .collect(Collectors.toMap(Resource::id, resource -> resource));
         Map<UUID, Member> relatives = useCases.factory()
                 .calls()
                 .familyContacts(
@@ -124,7 +130,7 @@ record Reach(UseCases useCases, Page page) {
     private List<String> news(List<CallRepository.Change> changes, Map<UUID, Resource> resources) {
         List<String> lines = new ArrayList<>();
         for (CallRepository.Change change : changes) {
-            Resource resource = resources.computeIfAbsent(change.resourceId(), useCases.resources()::get);
+            Resource resource = requireNonNull(resources.get(change.resourceId()));
             Times times = page.times(resource.rules().zone());
             String before = change.movedFrom() == null ? "" : times.moment(change.movedFrom(), page.now());
             String news = describe(change, resource, before);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -33,12 +34,12 @@ final class HeldSeats {
             .and(SESSION_SUCCESSOR.NEW_START.ne(SESSION_SUCCESSOR.OLD_START))
             .andNot(SESSION_SUCCESSOR.CANCELLED));
 
-    private record Hold(UUID resourceId, Instant oldStart, Instant newStart) {}
+    /** A new session that holds seats for an old one. */
+    record Hold(UUID resourceId, Instant oldStart, Instant newStart) {}
 
     private final DSLContext db;
     private final Slot span;
     private final Map<UUID, Resource> classes = new HashMap<>();
-    private final List<Hold> holds = new ArrayList<>();
 
     HeldSeats(DSLContext db, List<Resource> resources, Slot span) {
         this.db = db;
@@ -46,8 +47,8 @@ final class HeldSeats {
         resources.stream().filter(Resource::isClass).forEach(resource -> classes.put(resource.id(), resource));
     }
 
-    /** Returns the query that the caller must run before {@link #byResource}, unless there are no classes. */
-    Optional<SqlTemplate.Call> query() {
+    /** Returns the query for the holds, unless there are no classes. */
+    Optional<SqlTemplate.Call> query(Consumer<Hold> onHold) {
         if (classes.isEmpty()) {
             return Optional.empty();
         }
@@ -55,13 +56,13 @@ final class HeldSeats {
                 .on(db)
                 .bind(BookingQueries.RESOURCE_IDS, classes.keySet().toArray(UUID[]::new))
                 .bind(BookingQueries.TO, span.end())
-                .onRow(row -> holds.add(new Hold(
+                .onRow(row -> onHold.accept(new Hold(
                         row.get(SESSION_SUCCESSOR.RESOURCE_ID),
                         row.get(SESSION_SUCCESSOR.OLD_START),
                         row.get(SESSION_SUCCESSOR.NEW_START)))));
     }
 
-    Map<UUID, List<Taken>> byResource() {
+    Map<UUID, List<Taken>> byResource(List<Hold> holds) {
         Map<UUID, List<Taken>> held = new HashMap<>();
         for (Hold hold : holds) {
             Resource resource = requireNonNull(classes.get(hold.resourceId()));

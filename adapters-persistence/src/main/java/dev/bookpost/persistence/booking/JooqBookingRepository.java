@@ -250,7 +250,7 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
 
     @Internal
     @Override
-    public boolean lockId(UUID id) {
+    public boolean lockIdIfSupported(UUID id) {
         new ScheduleLocks(db).lockBookingId(id);
         return true;
     }

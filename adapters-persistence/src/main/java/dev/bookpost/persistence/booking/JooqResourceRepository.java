@@ -130,7 +130,7 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
 
     @Internal
     @Override
-    public Function<UUID, Resource> getAll(Stream<UUID> ids) {
+    public Function<UUID, Resource> lookupOf(Stream<UUID> ids) {
         UUID[] wanted = ids.distinct().toArray(UUID[]::new);
         ResourceRows rows = new ResourceRows();
         if (wanted.length > 0) {

@@ -80,13 +80,14 @@ final class OccupancyReader {
                 resources.stream().anyMatch(resource -> resource.requirements().isShared());
         HeldSeats held = new HeldSeats(db, resources, period);
         List<SqlTemplate.Call> queries = new ArrayList<>(List.of(seatsQuery(resources)));
-        held.query().ifPresent(queries::add);
+        List<HeldSeats.Hold> holds = new ArrayList<>();
+        held.query(holds::add).ifPresent(queries::add);
         if (anyShared) {
             queries.addAll(scheduleQueries(competitors));
         }
         SqlTemplate.fetchTogether(queries);
 
-        held.byResource().forEach((id, seats) -> seatsOf(id).addAll(seats));
+        held.byResource(holds).forEach((id, seats) -> seatsOf(id).addAll(seats));
         SharedSchedule shared = anyShared ? schedule() : SharedSchedule.EMPTY;
         return resources.stream()
                 .map(resource -> new Occupancy(resource, List.copyOf(seatsOf(resource.id())), shared))

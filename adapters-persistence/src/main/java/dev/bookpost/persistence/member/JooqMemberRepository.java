@@ -109,6 +109,14 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
 
     @Internal
     @Override
+    public Map<UUID, Member> byId(Collection<UUID> ids) {
+        return db.selectFrom(MEMBER)
+                .where(MEMBER.ID.eq(DSL.any(ids.toArray(UUID[]::new))))
+                .fetchMap(MEMBER.ID, JooqMemberRepository::toMember);
+    }
+
+    @Internal
+    @Override
     public Optional<Member> findUnlessErased(UUID id) {
         return db.fetchOptional(MEMBER, MEMBER.ID.eq(id), MEMBER.NAME.ne("")).map(row -> toMember(row));
     }

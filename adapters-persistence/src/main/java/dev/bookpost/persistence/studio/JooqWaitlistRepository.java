@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -59,7 +60,7 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
     }
 
     @Override
-    public List<WaitlistEntry> competingWith(Resource resource, Slot period, Collection<UUID> lockedIds) {
+    public List<WaitlistEntry> competingWith(Resource resource, Slot period, Supplier<Collection<UUID>> competitorIds) {
         SqlTemplate query = resource.requirements().isShared() ? OVERLAPPING_OF_SHARED : OVERLAPPING_OF_RESOURCE;
         return query.on(db)
                 .bind(WAITLIST_ENTRY.RESOURCE_ID, resource.id())

@@ -67,7 +67,7 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
     private <R> R change(
             Member actor, UUID id, Projection<R> result, BiFunction<BookingLocks, Booking, Booking> change) {
         Access.toRunDesk(actor);
-        return transactions.call(tx -> {
+        return transactions.callAsWriter(tx -> {
             Booking found = Bookings.visible(tx, actor, id);
             BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
             return result.of(locks::view, change.apply(locks, locks.lock(found)));

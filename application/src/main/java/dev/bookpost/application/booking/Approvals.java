@@ -171,7 +171,7 @@ public record Approvals(
 
     private <R> R decide(Member operator, UUID id, Integer seen, BookingState wanted, Projection<R> result) {
         Access.toRunDesk(operator);
-        return transactions.call(tx -> {
+        return transactions.callAsWriter(tx -> {
             Booking found = tx.bookings().find(id).orElseThrow(Refusal::notFound);
             BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
             Booking booking = locks.lock(found);

@@ -97,19 +97,19 @@ public final class BookingLifecycle {
         return lock(tx, resourceId, memberIds, false);
     }
     /**
-     * Like {@link #lockToBook}, but lets other resources be booked in other hours meanwhile. An expired hold needs the wide lock, because
-     * its teacher or room can go to any waitlist. That is checked first, so a lock never has to be widened.
+     * Like {@link #lockToBook}, but lets other resources be booked in other hours meanwhile.
+     *
+     * @throws WideLockNeeded if the resource has an expired hold, whose teacher or room can go to any waitlist
      */
     BookingLocks lockToBookAt(Transaction tx, UUID resourceId, Slot slot, List<UUID> memberIds) {
-        if (!hourLocks
-                || slot.length().compareTo(LONGEST_WITH_HOUR_LOCKS) > 0
-                || !tx.bookings()
-                        .findOverdue(resourceId, clock.instant(), MAX_EXPIRED_AT_ONCE)
-                        .isEmpty()) {
+        if (!hourLocks || slot.length().compareTo(LONGEST_WITH_HOUR_LOCKS) > 0) {
             return lockToBook(tx, resourceId, memberIds);
         }
         BookingLocks locks = new BookingLocks(tx, this);
         locks.lockResourceDuring(resourceId, slot);
+        if (!tx.bookings().findOverdue(resourceId, clock.instant(), 1).isEmpty()) {
+            throw new WideLockNeeded();
+        }
         locks.lockMembers(memberIds.stream());
         return locks;
     }
@@ -254,7 +254,7 @@ public final class BookingLifecycle {
         List<Eligibility> rules = listeners.stream()
                 .map(listener -> listener.eligibilityOf(tx, memberId))
                 .toList();
-        return (resource, slot) -> Seats.objectionFrom(ahead, Role.MEMBER, resource, slot)
+        return (resource, slot) -> Seats.objectionFromUpcoming(ahead, Role.MEMBER, resource, slot)
                 .or(() -> rules.stream()
                         .flatMap(rule -> rule.objectionTo(resource, slot).stream())
                         .findFirst());

@@ -16,6 +16,7 @@ import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -114,8 +115,18 @@ public final class BookingLocks {
     /** Saves a locked resource, so that later steps of the transaction see the change. */
     void save(Resource resource) {
         tx.resources().save(resource);
+        if (!resource(resource.id()).requirements().isShared()) {
+            lockIfShared(tx, resource);
+        }
         StudioRepositories.of(tx).addEvent(StudioEvent.resourceUpdated(resource.id(), lifecycle.now()));
         resources.put(resource.id(), resource);
+    }
+
+    /** Takes the wide lock if a resource was just saved with a teacher or room, to wait for changes that took that lock without it. */
+    static void lockIfShared(Transaction tx, Resource saved) {
+        if (saved.requirements().isShared()) {
+            tx.resources().lockWithShared(List.of(saved.id()));
+        }
     }
 
     void summarizeMove(UUID bookingId) {

@@ -198,7 +198,7 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
     }
 
     private static List<Visit> toVisits(Transaction tx, List<Booking> bookings, Member member) {
-        Function<UUID, Resource> resources = tx.resources().getAll(bookings.stream().map(Booking::resourceId));
+        Function<UUID, Resource> resources = tx.resources().lookupOf(bookings.stream().map(Booking::resourceId));
         return bookings.stream()
                 .map(booking -> new Visit(booking, resources.apply(booking.resourceId()), member))
                 .toList();
@@ -211,7 +211,7 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         }
         return transactions.call(tx -> {
             Map<Booking, Member> found = tx.bookings().withMembers(filter);
-            Function<UUID, Resource> resources = tx.resources().getAll(found.keySet().stream().map(Booking::resourceId));
+            Function<UUID, Resource> resources = tx.resources().lookupOf(found.keySet().stream().map(Booking::resourceId));
             return found.entrySet().stream()
                     .map(booked -> new Visit(
                             booked.getKey(),

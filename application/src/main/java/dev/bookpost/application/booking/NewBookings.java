@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Makes one booking, at most once for each request key. */
@@ -50,8 +51,8 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
     }
 
     private BookingResult book(UUID callerId, Member actor, Wish wish, Options options, UUID id, String note) {
-        return checks().takeTime(wish.slot(), tx -> {
-            BookingLocks locks = lock(tx, callerId, wish, id);
+        return withLocks(callerId, wish, id, locks -> {
+            Transaction tx = locks.tx();
             Access.refuseIfRevoked(tx, actor);
             Resource resource = TimeChecks.asOffered(locks.resource(wish.resourceId()), actor, options.window());
             int request = Objects.hash(
@@ -92,11 +93,25 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
         });
     }
 
-    /** Requests with the same key take turns. In a store that cannot lock the key, they lock the account that owns it. */
-    private BookingLocks lock(Transaction tx, UUID callerId, Wish wish, UUID id) {
-        boolean needsOwner = wish.requestKey() != null && !tx.bookings().lockId(id);
-        List<UUID> memberIds = needsOwner ? List.of(wish.memberId(), callerId) : List.of(wish.memberId());
-        return lifecycle().lockToBookAt(tx, wish.resourceId(), wish.slot(), memberIds);
+    /** Runs the work in a transaction that locks only the booking's hours, or in a second one if it needs the wide lock. */
+    private BookingResult withLocks(UUID callerId, Wish wish, UUID id, Function<BookingLocks, BookingResult> work) {
+        try {
+            return checks().takeTime(wish.slot(), tx -> {
+                List<UUID> memberIds = lockKey(tx, callerId, wish, id);
+                return work.apply(lifecycle().lockToBookAt(tx, wish.resourceId(), wish.slot(), memberIds));
+            });
+        } catch (WideLockNeeded restart) {
+            return checks().takeTime(wish.slot(), tx -> {
+                List<UUID> memberIds = lockKey(tx, callerId, wish, id);
+                return work.apply(lifecycle().lockToBook(tx, wish.resourceId(), memberIds));
+            });
+        }
+    }
+
+    /** Locks the request's key, and returns the members to lock. In a store that cannot lock a key, they include its owner. */
+    private static List<UUID> lockKey(Transaction tx, UUID callerId, Wish wish, UUID id) {
+        boolean needsOwner = wish.requestKey() != null && !tx.bookings().lockIdIfSupported(id);
+        return needsOwner ? List.of(wish.memberId(), callerId) : List.of(wish.memberId());
     }
 
     private void issueVisitIfNeeded(Transaction tx, Member member, Resource resource, Slot slot) {

@@ -188,7 +188,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     public List<Resource> getAll(List<UUID> ids) {
         return ids.isEmpty()
                 ? List.of()
-                : transactions.call(tx -> ids.stream().map(tx.resources().getAll(ids.stream())).toList());
+                : transactions.call(tx -> ids.stream().map(tx.resources().lookupOf(ids.stream())).toList());
     }
 
     private static List<Object> told(Studio studio) {
@@ -236,6 +236,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     private void saveNew(Transaction tx, Resource resource) {
         tx.resources().save(resource);
+        BookingLocks.lockIfShared(tx, resource);
         StudioRepositories.of(tx).addEvent(StudioEvent.resourceUpdated(resource.id(), clock.instant()));
     }
 

@@ -65,16 +65,16 @@ public final class Seats {
     public static Optional<Code> objectionToMember(
             Transaction tx, BookingLifecycle lifecycle, SeatRequest request, Resource resource) {
         List<Booking> ahead = tx.bookings().findAhead(request.memberId(), lifecycle.now());
-        return objectionFrom(ahead, request.actor().role(), resource, request.slot())
+        return objectionFromUpcoming(ahead, request.actor().role(), resource, request.slot())
                 .or(() -> lifecycle.objectionTo(tx, request.memberId(), resource, request.slot()));
     }
 
     /** Returns why a member's upcoming bookings rule out another one. */
-    static Optional<Code> objectionFrom(List<Booking> ahead, Role actor, Resource resource, Slot slot) {
+    static Optional<Code> objectionFromUpcoming(List<Booking> ahead, Role actorRole, Resource resource, Slot slot) {
         if (ahead.stream().anyMatch(booking -> booking.slot().overlaps(slot))) {
             return Optional.of(Code.ALREADY_BOOKED);
         }
-        return !actor.runsDesk() && Approvals.isAtLimit(ahead, resource)
+        return !actorRole.runsDesk() && Approvals.isAtLimit(ahead, resource)
                 ? Optional.of(Code.TOO_MANY_BOOKINGS)
                 : Optional.empty();
     }

@@ -19,7 +19,15 @@ final class TimeUnavailable extends RuntimeException {
         this.resource = resource;
     }
 
+    /** Returns the refusal with the nearest free times, or with none if the service is too busy to search for them. */
     Refusal withAlternatives(Transactions transactions, Slot wanted, Instant now) {
-        return new Refusal(code, transactions.callAsWriter(tx -> new FreeTimes(tx, resource, now).nearest(wanted)));
+        try {
+            return new Refusal(code, transactions.callAsWriter(tx -> new FreeTimes(tx, resource, now).nearest(wanted)));
+        } catch (Refusal refusal) {
+            if (refusal.code() != Refusal.Code.UNAVAILABLE) {
+                throw refusal;
+            }
+            return new Refusal(code);
+        }
     }
 }

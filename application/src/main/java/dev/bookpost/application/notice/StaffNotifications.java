@@ -32,12 +32,17 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
         } else if (booking.details().cancelledLate() && !booking.details().waived()) {
             send(NotificationTopic.LATE_CANCELLATIONS, Notice.STAFF_LATE_CANCELLATION, booking, locks);
         }
+        if (needsApprovalRequest(event, locks)) {
+            requestApproval(List.of(booking), locks);
+        }
+    }
+
+    private static boolean needsApprovalRequest(BookingEvent event, BookingLocks locks) {
+        Booking booking = event.booking();
         boolean coveredElsewhere = event instanceof BookingEvent.Created
                 ? booking.details().seriesId() != null
                 : locks.isMoveSummarized(booking.id());
-        if (booking.state().status() == Status.PENDING && !booking.details().offered() && !coveredElsewhere) {
-            requestApproval(List.of(booking), locks);
-        }
+        return booking.state().status() == Status.PENDING && !booking.details().offered() && !coveredElsewhere;
     }
 
     @Override

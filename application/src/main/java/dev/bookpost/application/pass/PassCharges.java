@@ -3,8 +3,8 @@ package dev.bookpost.application.pass;
 import dev.bookpost.application.booking.BookingEvent;
 import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
-import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.Eligibility;
+import dev.bookpost.application.booking.internal.MemberPasses;
 import dev.bookpost.application.booking.internal.PassExtension;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -18,7 +18,6 @@ import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -99,18 +98,16 @@ public record PassCharges() implements BookingListener {
 
     @Override
     public Optional<Code> objectionTo(Transaction tx, UUID memberId, Resource resource, Slot slot) {
-        return resource.requirements().pass()
-                ? eligibilityOf(tx, memberId).objectionTo(resource, slot)
-                : Optional.empty();
+        return eligibilityOf(tx, memberId).objectionTo(resource, slot);
     }
 
     @Internal
     @Override
     public Eligibility eligibilityOf(Transaction tx, UUID memberId) {
-        List<Pass> passes = StudioRepositories.of(tx).passes().of(memberId);
+        MemberPasses passes = new MemberPasses(tx, memberId);
         return (resource, slot) -> {
             boolean missing = resource.requirements().pass()
-                    && new BookingFacts(tx).usablePass(passes, resource, slot).isEmpty();
+                    && passes.usableFor(resource, slot).isEmpty();
             return missing ? Optional.of(Code.PASS_REQUIRED) : Optional.empty();
         };
     }

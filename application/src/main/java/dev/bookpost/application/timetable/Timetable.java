@@ -164,23 +164,22 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
     public List<OffScheduleTime> offScheduleTimes(Member reader, Slot period) {
         Access.toRead(reader);
         Instant now = clock.instant();
-        return transactions.call(tx -> bookedTimes(tx, period)
-                .filter(time -> time.slot().start().isAfter(now))
-                .filter(time -> time.resource()
-                                .rules()
-                                .objectionTo(time.slot(), now, BookingWindow.OVERRIDDEN)
-                                .isPresent()
-                        || time.resource().isCalledOff(time.slot()))
-                .sorted(Comparator.comparing(time -> time.slot().start()))
-                .toList());
+        return transactions.call(tx -> {
+            Map<UUID, Map<Slot, Integer>> booked =
+                    tx.bookings().countLiveByResource(new Filter(null, null, null, period.start(), period.end()));
+            return tx.resources().all().stream()
+                    .flatMap(resource -> booked.getOrDefault(resource.id(), Map.of()).entrySet().stream()
+                            .filter(time -> time.getKey().start().isAfter(now))
+                            .filter(time -> isOffSchedule(resource, time.getKey(), now))
+                            .map(time -> new OffScheduleTime(resource, time.getKey(), time.getValue())))
+                    .sorted(Comparator.comparing(time -> time.slot().start()))
+                    .toList();
+        });
     }
 
-    private static Stream<OffScheduleTime> bookedTimes(Transaction tx, Slot period) {
-        Map<UUID, Map<Slot, Integer>> booked =
-                tx.bookings().countLiveByResource(new Filter(null, null, null, period.start(), period.end()));
-        return tx.resources().all().stream()
-                .flatMap(resource -> booked.getOrDefault(resource.id(), Map.of()).entrySet().stream()
-                        .map(time -> new OffScheduleTime(resource, time.getKey(), time.getValue())));
+    private static boolean isOffSchedule(Resource resource, Slot slot, Instant now) {
+        return resource.rules().objectionTo(slot, now, BookingWindow.OVERRIDDEN).isPresent()
+                || resource.isCalledOff(slot);
     }
 
     /** Sets the teacher of one date and emails the booked members. A blank name restores the regular teacher. */

@@ -100,10 +100,11 @@ public record WaitlistPriority() implements BookingListener {
 
     private static List<Waiting> overlapping(BookingLocks locks, WantedSeat seat) {
         Set<UUID> locked = locks.resourceIds();
-        List<WaitlistEntry> entries = waitlist(locks).competingWith(seat.resource(), seat.period(), locked);
+        List<WaitlistEntry> entries = waitlist(locks)
+                .competingWith(seat.resource(), seat.period(), () -> competitorIds(locks, seat.resource()));
         Function<UUID, Resource> unlocked = locks.tx()
                 .resources()
-                .getAll(entries.stream().map(WaitlistEntry::resourceId).filter(id -> !locked.contains(id)));
+                .lookupOf(entries.stream().map(WaitlistEntry::resourceId).filter(id -> !locked.contains(id)));
         return entries.stream()
                 .map(entry -> new Waiting(
                         entry,
@@ -111,6 +112,17 @@ public record WaitlistPriority() implements BookingListener {
                                 ? locks.resource(entry.resourceId())
                                 : unlocked.apply(entry.resourceId())))
                 .filter(waiting -> waiting.period().overlaps(seat.period()))
+                .toList();
+    }
+
+    /** A substitute can connect any two resources that name a teacher or room. */
+    private static List<UUID> competitorIds(BookingLocks locks, Resource resource) {
+        if (!resource.requirements().isShared()) {
+            return List.of(resource.id());
+        }
+        return locks.tx().resources().all().stream()
+                .filter(other -> other.requirements().isShared())
+                .map(Resource::id)
                 .toList();
     }
 

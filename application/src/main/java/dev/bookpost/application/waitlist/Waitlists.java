@@ -174,7 +174,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                 return List.of();
             }
             Function<UUID, Resource> resources =
-                    tx.resources().getAll(entries.stream().map(WaitlistEntry::resourceId));
+                    tx.resources().lookupOf(entries.stream().map(WaitlistEntry::resourceId));
             Map<UUID, Member> members = StudioRepositories.of(tx)
                     .directory()
                     .byId(entries.stream().map(WaitlistEntry::memberId).collect(Collectors.toSet()));

@@ -127,7 +127,7 @@ public interface BookingRepository {
 
     /** Locks the id of a booking that may not exist yet, until the transaction ends. Returns false if this store cannot. */
     @Internal
-    default boolean lockId(UUID id) {
+    default boolean lockIdIfSupported(UUID id) {
         return false;
     }
 

@@ -60,7 +60,7 @@ public interface ResourceRepository {
 
     /** Reads existing resources together, and returns a lookup for exactly these ids. */
     @Internal
-    default Function<UUID, Resource> getAll(Stream<UUID> ids) {
+    default Function<UUID, Resource> lookupOf(Stream<UUID> ids) {
         return ids.distinct().collect(Collectors.toMap(id -> id, this::get))::get;
     }
 

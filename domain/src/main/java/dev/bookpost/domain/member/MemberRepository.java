@@ -33,6 +33,12 @@ public interface MemberRepository {
 
     Member get(UUID id);
 
+    /** Reads existing members together. */
+    @Internal
+    default Map<UUID, Member> byId(Collection<UUID> ids) {
+        return ids.stream().distinct().collect(Collectors.toMap(id -> id, this::get));
+    }
+
     /**
      * Until the transaction ends nobody else changes this member.
      *

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Stores waitlists. Change one only while its resource is locked. Lists are in order of joining. */
@@ -30,11 +31,13 @@ public interface WaitlistRepository {
      * Returns at least the entries that could compete with a booking for its seat, teacher or room. Every booking asks this.
      *
      * @param period the booking's time, with its break
-     * @param lockedIds the locked resources, which include all competitors unless this store locks single hours
+     * @param competitorIds reads the ids of all resources that could compete, for a store that cannot find them itself
      */
     @Internal
-    default List<WaitlistEntry> competingWith(Resource resource, Slot period, Collection<UUID> lockedIds) {
-        return isAnyoneWaiting(lockedIds) ? ofResources(lockedIds) : List.of();
+    default List<WaitlistEntry> competingWith(
+            Resource resource, Slot period, Supplier<Collection<UUID>> competitorIds) {
+        Collection<UUID> ids = competitorIds.get();
+        return isAnyoneWaiting(ids) ? ofResources(ids) : List.of();
     }
 
     /** Returns the entries that match the filter's resource, member and period. */

@@ -123,28 +123,13 @@ public final class BookingFacts {
 
     /** Returns the pass that a new booking would be charged to. */
     public Optional<Pass> usablePass(UUID memberId, Resource resource, Slot slot) {
-        return usablePass(StudioRepositories.of(tx).passes().of(memberId), resource, slot);
-    }
-
-    /** Chooses among all passes of one member. */
-    public Optional<Pass> usablePass(List<Pass> passes, Resource resource, Slot slot) {
-        List<Pass> covering =
-                passes.stream().filter(pass -> pass.covers(resource, slot)).toList();
-        return covering.stream()
-                .filter(pass -> pass.remaining() > 0)
-                .findFirst()
-                .or(() -> covering.isEmpty()
-                        ? Optional.empty()
-                        : lateCancellation(covering.getFirst().memberId(), resource, slot)
-                                .map(paid -> passes(List.of(paid)).getFirst()));
+        return new MemberPasses(tx, memberId).usableFor(resource, slot);
     }
 
     /** Finds a late cancellation of this very seat, or an expired offer of it, whose visit can pay for taking it back. */
     public Optional<Booking> lateCancellation(UUID memberId, Resource resource, Slot slot) {
         return tx.bookings().findStartingAt(memberId, slot.start()).stream()
-                .filter(booking -> booking.details().cancelledLate()
-                        && !booking.details().waived()
-                        && booking.resourceId().equals(resource.id()))
+                .filter(booking -> MemberPasses.isLateCancellationOf(booking, resource, slot))
                 .filter(booking -> passes(List.of(booking)).stream().anyMatch(pass -> pass.covers(resource, slot)))
                 .findFirst();
     }

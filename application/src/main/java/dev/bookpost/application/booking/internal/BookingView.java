@@ -48,7 +48,7 @@ public record BookingView(ChangePolicy policy, String teacher, Optional<CalledOf
             return List.of();
         }
         Function<UUID, Resource> resources =
-                tx.resources().getAll(bookings.stream().map(Booking::resourceId));
+                tx.resources().lookupOf(bookings.stream().map(Booking::resourceId));
         Map<UUID, BookingTerms> terms = StudioRepositories.of(tx)
                 .terms()
                 .findAll(bookings.stream().map(Booking::id).toList());

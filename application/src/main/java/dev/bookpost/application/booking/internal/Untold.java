@@ -106,7 +106,7 @@ public record Untold(Transaction tx, Instant now) {
         }
         Map<UUID, Known> records = bookings.isEmpty() ? Map.of() : notices.known(List.copyOf(bookings.keySet()));
         Function<UUID, Resource> resources =
-                tx.resources().getAll(bookings.keySet().stream().map(Booking::resourceId));
+                tx.resources().lookupOf(bookings.keySet().stream().map(Booking::resourceId));
         List<News> found = new ArrayList<>();
         bookings.forEach((booking, member) -> {
             Known known = requireNonNull(records.get(booking.id()));

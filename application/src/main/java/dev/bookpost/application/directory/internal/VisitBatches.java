@@ -25,7 +25,7 @@ public final class VisitBatches {
                 .directory()
                 .byId(page.items().stream().map(Booking::memberId).toList());
         Function<UUID, Resource> resources =
-                tx.resources().getAll(page.items().stream().map(Booking::resourceId));
+                tx.resources().lookupOf(page.items().stream().map(Booking::resourceId));
         return page.map(
                 booking -> new Visit(booking, resources.apply(booking.resourceId()), members.get(booking.memberId())));
     }

@@ -1,5 +1,6 @@
 package dev.bookpost.application.notice.internal;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.internal.Untold;
@@ -71,7 +72,12 @@ record OpenCalls(Transaction tx, CallRepository stored, Instant now) {
         return stored.open(
                 filter,
                 new CallRepository.Urgency(now, now.plus(Untold.LEAD), now.plus(Untold.TIME_TO_DECIDE)),
-                (id, slot) -> resources.computeIfAbsent(id, tx.resources()::get).isCalledOff(slot),
+                (id, slot) -> {
+                    if (!resources.containsKey(id)) { // most lists need no resource at all
+                        tx.resources().all().forEach(resource -> resources.put(resource.id(), resource));
+                    }
+                    return requireNonNull(resources.get(id)).isCalledOff(slot);
+                },
                 limit);
     }
 

@@ -50,7 +50,7 @@ public record EditWarnings(Transactions transactions, Clock clock) {
             List<WaitlistEntry> entries =
                     StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, clock.instant(), null));
             Function<UUID, Resource> resources =
-                    tx.resources().getAll(entries.stream().map(WaitlistEntry::resourceId));
+                    tx.resources().lookupOf(entries.stream().map(WaitlistEntry::resourceId));
             long waiting = entries.stream()
                     .filter(entry -> resources
                             .apply(entry.resourceId())

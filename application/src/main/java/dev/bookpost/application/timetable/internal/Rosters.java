@@ -13,7 +13,6 @@ import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.text.Collator;
 import java.time.Clock;
 import java.time.Instant;
@@ -101,10 +100,9 @@ public record Rosters(Transactions transactions, Clock clock) {
 
     private static List<Visit> toVisits(Transaction tx, List<Booking> bookings) {
         Function<UUID, Resource> resources =
-                tx.resources().getAll(bookings.stream().map(Booking::resourceId));
-        Map<UUID, Member> members = StudioRepositories.of(tx)
-                .directory()
-                .byId(bookings.stream().map(Booking::memberId).toList());
+                tx.resources().lookupOf(bookings.stream().map(Booking::resourceId));
+        Map<UUID, Member> members =
+                tx.members().byId(bookings.stream().map(Booking::memberId).toList());
         return bookings.stream()
                 .map(booking ->
                         new Visit(booking, resources.apply(booking.resourceId()), members.get(booking.memberId())))

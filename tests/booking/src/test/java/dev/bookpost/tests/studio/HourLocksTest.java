@@ -1,6 +1,5 @@
 package dev.bookpost.tests.studio;
 
-import static dev.bookpost.persistence.generated.tables.Studio.STUDIO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -75,14 +74,44 @@ class HourLocksTest extends StudioFixture {
     }
 
     @Test
+    void a_resource_that_an_earlier_release_shares_during_a_move_waits_for_the_move() {
+        String booking = book(ann, yoga, 40);
+        UUID plain = STUDIO.resource("'capacity': 1");
+        Second second = during(() -> move(ann, booking, 47).expect(200), () -> {
+            STUDIO.db.execute(
+                    "update resource set teacher = (select teacher from resource where id = ?) where id = ?",
+                    yoga,
+                    plain);
+            return ben.book(plain, 47, 48);
+        });
+        assertThat(second).isEqualTo(new Second(true, 409));
+    }
+
+    @Test
+    void adding_a_shared_resource_waits_for_the_row_locks_of_an_earlier_release() {
+        assertWaitsForYoga(() -> STUDIO.resource(teacher), () -> {});
+    }
+
+    @Test
+    void sharing_a_resource_waits_for_the_row_locks_of_an_earlier_release() {
+        UUID plain = STUDIO.resource("'capacity': 1");
+        assertWaitsForYoga(() -> edit(plain, teacher), () -> {});
+    }
+
+    @Test
+    void a_hold_that_expires_while_a_request_waits_frees_its_seat() {
+        String held = book(ann, yoga, 40);
+        assertWaitsForYoga(() -> book(ben, yoga, 40), () -> makeOverdue(held));
+    }
+
+    @Test
     void a_long_booking_takes_the_wide_lock() {
         assertWide(() -> ann.book(yoga, 30, 43).expect(201));
     }
 
     @Test
     void a_booking_that_expires_a_hold_takes_the_wide_lock() {
-        String held = book(ann, yoga, 40);
-        STUDIO.db.execute("update booking set status = 'PENDING', hold_until = created_at where id = ?::uuid", held);
+        makeOverdue(book(ann, yoga, 40));
         assertWide(() -> book(ann, yoga, 40));
     }
 
@@ -124,6 +153,22 @@ class HourLocksTest extends StudioFixture {
         assertThatThrownBy(() -> STUDIO.useCases.bookings().book(ann.member(), wish))
                 .isInstanceOfSatisfying(
                         Refusal.class, refusal -> assertThat(refusal.code()).isEqualTo(Refusal.Code.TOO_FAR_AHEAD));
+    }
+
+    private static void makeOverdue(String booking) {
+        STUDIO.db.execute("update booking set status = 'PENDING', hold_until = created_at where id = ?::uuid", booking);
+    }
+
+    private void assertWaitsForYoga(Runnable request, Runnable meanwhile) {
+        CompletableFuture<Void> answered = STUDIO.db.transactionResult(transaction -> {
+            transaction.dsl().fetch("select 1 from resource where id = ? for no key update", yoga);
+            CompletableFuture<Void> sent = CompletableFuture.runAsync(request, threads);
+            Eventually.until(() -> sent.isDone() || waiting() == 1);
+            assertThat(sent).isNotDone();
+            meanwhile.run();
+            return sent;
+        });
+        answered.join();
     }
 
     private void assertWide(Runnable first) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -102,6 +103,36 @@ class RoundTripsTest {
                 .filteredOn(page -> many.get(page).size() > few.get(page).size())
                 .isEmpty();
         assertThat(many.get("Owner /studio/week")).hasSizeLessThanOrEqualTo(25);
+    }
+
+    @Test
+    void waiting_for_more_classes_with_a_used_up_pass_takes_no_more() {
+        book(cleo, yoga, FRIDAY);
+        String setVisits = "update member_pass set visits = ? where member_id = ?";
+        assertNoGrowth(cleo, "/bookings", number -> {
+            STUDIO.db.execute(setVisits, 2, cleo.member().id());
+            addFullClass(number);
+            STUDIO.db.execute(setVisits, 1, cleo.member().id());
+        });
+    }
+
+    @Test
+    void a_call_list_about_more_classes_takes_no_more() {
+        assertNoGrowth(STUDIO.operator, "/studio/day", number -> {
+            String booking = book(ann, addClass(12 + number), 12 + number);
+            STUDIO.db.execute("""
+                    insert into member_call (resource_id, member_id, booking_id, topic, starts_at, ends_at, failed)
+                    select resource_id, member_id, id, unnest(array['TEACHER', 'NOT_MOVED']), starts_at, ends_at, true
+                    from booking where id = ?::uuid""", booking);
+        });
+    }
+
+    private static void assertNoGrowth(Person reader, String path, IntConsumer addClass) {
+        Runnable visit = () -> assertThat(reader.client().get(path).status()).isEqualTo(200);
+        addClass.accept(1);
+        int withOne = POOL.roundTripsOf(visit).size();
+        IntStream.rangeClosed(2, 4).forEach(addClass);
+        assertAtMost(withOne, visit);
     }
 
     private Map<String, List<String>> visitPages(String booking) {

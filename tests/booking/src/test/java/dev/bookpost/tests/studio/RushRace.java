@@ -177,7 +177,10 @@ public final class RushRace {
                         kind, owner, "POST", "/api/bookings/" + ids.get(choice % ids.size()) + "/" + action, body);
     }
 
-    /** Four bodies that share nothing but their key are each sent to both processes. */
+    /**
+     * Sends four bodies with one key to both processes. Their classes, hours and members differ, so only the key's lock orders them in this
+     * release. They share a room, so that a 0.8 process, which does not lock the key, takes turns through its wide lock.
+     */
     private void raceForOneKey(boolean isOneRelease) throws InterruptedException {
         List<String> bodies = IntStream.range(0, WAVE / 2)
                 .mapToObj(i -> "{%s, 'memberId': '%s', 'note': 'keyed'}"
