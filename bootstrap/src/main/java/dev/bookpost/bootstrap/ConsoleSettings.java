@@ -40,7 +40,8 @@ final class ConsoleSettings {
 
     @Option(
             names = "--console-show-contents",
-            description = "With a console password: show email bodies and the inbox's subjects, and allow copies to other addresses.")
+            description =
+                    "With a console password: show email bodies and the inbox's subjects, and allow copies to other addresses.")
     boolean showContents;
 
     @Option(

@@ -167,9 +167,9 @@ public final class OutboxConsole {
         }
 
         /**
- * Sets whether bodies and the inbox's subjects are shown, which can hold codes and links. It also lets operators send a copy to
- * another address. The default is false.
- */
+         * Sets whether bodies and the inbox's subjects are shown, which can hold codes and links. It also lets operators send a copy to
+         * another address. The default is false.
+         */
         public Builder showContents(boolean show) {
             showsContents = show;
             return this;

@@ -61,11 +61,7 @@ final class HeadlinePromises {
                 headline,
                 "fewer wait");
         require(!headline.isAllWell() || died + expired == 0, headline, "emails were lost");
-        require(
-                !headline.isAllWell()
-                        || count(this::needsAttention) == 0,
-                headline,
-                "emails are stuck");
+        require(!headline.isAllWell() || count(this::needsAttention) == 0, headline, "emails are stuck");
         require(isPossible(headline.flow()), headline, "nothing explains that state");
     }
 
@@ -128,5 +124,7 @@ final class HeadlinePromises {
         }
     }
 
-    private boolean needsAttention(SimulatedEmail email) { return isStuck(email) && !ReportPromises.hasRoutineTypo(email, simulation); }
+    private boolean needsAttention(SimulatedEmail email) {
+        return isStuck(email) && !ReportPromises.hasRoutineTypo(email, simulation);
+    }
 }

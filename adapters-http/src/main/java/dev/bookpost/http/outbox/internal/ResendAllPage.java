@@ -33,7 +33,7 @@ public record ResendAllPage(
         List<Row> rows) {
 
     private static final int MOST_SHOWN = 20;
-private static final EmailQuery ALL = EmailQuery.of(MailDesk.Filter.ANY);
+    private static final EmailQuery ALL = EmailQuery.of(MailDesk.Filter.ANY);
 
     /** One of the newest emails, and why it will be skipped, if it will. */
     public record Row(
@@ -50,16 +50,22 @@ private static final EmailQuery ALL = EmailQuery.of(MailDesk.Filter.ANY);
         plan.skipped().values().forEach(why -> skipped.merge(why, 1, Integer::sum));
         int sendable = plan.checked().size() - plan.skipped().size();
         boolean mayHaveOlder = mayHaveOlder(visit, undelivered);
-boolean isSample = plan.matched() > plan.checked().size();
-boolean maySend = mayHaveOlder || isSample || sendable > 0;
-List<String> lines = new ArrayList<>();
-if (mayHaveOlder) { lines.add(visit.text("resend.older", Math.min(plan.matched(), MailDesk.MOST_COUNTED - 1))); }
-if (isSample) { lines.add(visit.text("resend.sample", plan.checked().size())); }
-if (sendable > 0) {
+        boolean isSample = plan.matched() > plan.checked().size();
+        boolean maySend = mayHaveOlder || isSample || sendable > 0;
+        List<String> lines = new ArrayList<>();
+        if (mayHaveOlder) {
+            lines.add(visit.text("resend.older", Math.min(plan.matched(), MailDesk.MOST_COUNTED - 1)));
+        }
+        if (isSample) {
+            lines.add(visit.text("resend.sample", plan.checked().size()));
+        }
+        if (sendable > 0) {
             lines.add(visit.text("resend.will", sendable));
         }
         skipped.forEach((why, emails) -> lines.add(visit.text("resend.willSkip", emails, visit.text(why.textKey()))));
-        String title = mayHaveOlder ? visit.text("resend.question.all") : visit.text("resend.question", maySend ? plan.matched() : 0);
+        String title = mayHaveOlder
+                ? visit.text("resend.question.all")
+                : visit.text("resend.question", maySend ? plan.matched() : 0);
         return new ResendAllPage(
                         visit,
                         title,
@@ -71,16 +77,19 @@ if (sendable > 0) {
     }
 
     /** The list of undelivered emails has limits, but Resend all has none. */
-private static boolean mayHaveOlder(Visit visit, List<UUID> undelivered) {
-return undelivered.size() >= MailDesk.MOST_COUNTED || visit.operations().count(ALL, ProblemRepository.MOST_SEARCHED) == ProblemRepository.MOST_SEARCHED;
-}
+    private static boolean mayHaveOlder(Visit visit, List<UUID> undelivered) {
+        return undelivered.size() >= MailDesk.MOST_COUNTED
+                || visit.operations().count(ALL, ProblemRepository.MOST_SEARCHED) == ProblemRepository.MOST_SEARCHED;
+    }
 
-/** The list is cut by the time of the loss, so an email that it leaves out can have any sequence number. */
-private static long newestSeq(Visit visit, ResendEmailsUseCase.Plan plan, boolean mayHaveOlder) {
-return mayHaveOlder ? visit.operations().upToNow(ALL).upToSeq() : plan.checked().getFirst().seq();
-}
+    /** The list is cut by the time of the loss, so an email that it leaves out can have any sequence number. */
+    private static long newestSeq(Visit visit, ResendEmailsUseCase.Plan plan, boolean mayHaveOlder) {
+        return mayHaveOlder
+                ? visit.operations().upToNow(ALL).upToSeq()
+                : plan.checked().getFirst().seq();
+    }
 
-private static List<Row> rows(Visit visit, ResendEmailsUseCase.Plan plan) {
+    private static List<Row> rows(Visit visit, ResendEmailsUseCase.Plan plan) {
         List<TrackedMail> shown = plan.checked().stream().limit(MOST_SHOWN).toList();
         Map<String, String> names = visit.host().names(shown);
         Map<UUID, String> subjects = visit.subjectsOf(shown);

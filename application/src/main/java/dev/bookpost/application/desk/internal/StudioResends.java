@@ -126,7 +126,9 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
         }
     }
 
-    private static UUID explainingRefusal(Supplier<UUID> resend) { try { return resend.get();
+    private static UUID explainingRefusal(Supplier<UUID> resend) {
+        try {
+            return resend.get();
         } catch (ResendRefusedException e) {
             Refusal.Code code = switch (e.reason()) {
                 case NOT_FOUND -> Refusal.Code.NOT_FOUND;

@@ -47,11 +47,11 @@ class StudioResendTest {
             new TestStudio("studio_resend", Clock.tickMillis(ZoneOffset.UTC), 1_000, true);
 
     private static final Client OWNER = STUDIO.operator.client();
-    
+
     private static final Person DESK = STUDIO.person("Desk", Role.FRONT_DESK);
 
     private final Instant midnight = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(5));
-private final JooqOutboxStore store = new JooqOutboxStore(STUDIO.pool, null);
+    private final JooqOutboxStore store = new JooqOutboxStore(STUDIO.pool, null);
     private final OutboxRuntime runtime =
             new OutboxRuntime(OutboxOptions.DEFAULT, store, Clock.systemUTC(), StudioResends.KEPT_KINDS);
     private final UUID room = STUDIO.resource("'capacity': 50, 'reminderLead': 'PT1H'");
@@ -155,16 +155,17 @@ private final JooqOutboxStore store = new JooqOutboxStore(STUDIO.pool, null);
     }
 
     @Test
-void simultaneous_presses_at_the_desk_queue_one_copy() throws InterruptedException {
-String booking = book();
-deliver();
+    void simultaneous_presses_at_the_desk_queue_one_copy() throws InterruptedException {
+        String booking = book();
+        deliver();
 
-Eventually.atOnce(6, press -> resendLatest(booking));
+        Eventually.atOnce(6, press -> resendLatest(booking));
 
-assertThat(deliver()).hasSize(1);
-}
+        assertThat(deliver()).hasSize(1);
+    }
 
-@Test void a_series_is_resent_from_any_date_until_one_of_them_changes() {
+    @Test
+    void a_series_is_resent_from_any_date_until_one_of_them_changes() {
         OWNER.post("/api/series", request(room, member, 9, ", 'weeks': 3")).expect(201);
         List<String> dates = STUDIO.column("select id from booking where resource_id = ? order by starts_at", room);
         deliver();

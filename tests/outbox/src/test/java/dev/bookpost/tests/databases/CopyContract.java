@@ -226,23 +226,24 @@ abstract class CopyContract extends KeepingPrivilegesContract {
 
     @Test
     void a_dead_copy_that_left_its_group_is_not_requeued_behind_a_later_email() {
-    UUID id = bounced(inGroup("confirmed"));
-    UUID survey = commit(inGroup("survey").dueAt(Instant.now().plus(WEEK)));
-    UUID copy = end(outbox.resend(id).id(), OutboxContract.ended(MailState.DEAD, Reason.REFUSED), new Reply(550, "no"));
-    outbox.discard(survey);
-    UUID cancellation = send(inGroup("cancelled"));
+        UUID id = bounced(inGroup("confirmed"));
+        UUID survey = commit(inGroup("survey").dueAt(Instant.now().plus(WEEK)));
+        UUID copy =
+                end(outbox.resend(id).id(), OutboxContract.ended(MailState.DEAD, Reason.REFUSED), new Reply(550, "no"));
+        outbox.discard(survey);
+        UUID cancellation = send(inGroup("cancelled"));
 
-    assertThat(outbox.tryRequeue(copy)).isEqualTo(ActionResult.SUPERSEDED);
-    assertThat(console.page("/mails/" + copy)).contains("mails/" + cancellation, "Send a copy");
+        assertThat(outbox.tryRequeue(copy)).isEqualTo(ActionResult.SUPERSEDED);
+        assertThat(console.page("/mails/" + copy)).contains("mails/" + cancellation, "Send a copy");
     }
 
     @Test
     void erasure_also_deletes_the_contents_of_copies_to_other_addresses() {
-    UUID copy = outbox.resend(send(welcome(ANN)), BOB).id();
-    deliver();
+        UUID copy = outbox.resend(send(welcome(ANN)), BOB).id();
+        deliver();
 
-    outbox.erase(ANN);
+        outbox.erase(ANN);
 
-    assertRefused(copy, Outcome.NOT_KEPT);
+        assertRefused(copy, Outcome.NOT_KEPT);
     }
 }

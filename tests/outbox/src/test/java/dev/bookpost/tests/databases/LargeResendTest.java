@@ -60,7 +60,9 @@ class LargeResendTest {
             ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(outbox));
             String question = console.page("/resend");
             assertThat(question).contains("Resend all matching emails?", "at least 10,000");
-assertThat(console.page("/resend?q=c1@mail.example")).as("too old to be listed").contains("Resend all matching emails?", "upTo");
+            assertThat(console.page("/resend?q=c1@mail.example"))
+                    .as("too old to be listed")
+                    .contains("Resend all matching emails?", "upTo");
 
             pressTwiceAndKillOne(database, ConsoleClient.hiddenFieldsOf(question), folder.resolve("log"));
             assertThat(console.post("/resend", ConsoleClient.hiddenFieldsOf(question))
@@ -88,7 +90,9 @@ assertThat(console.page("/resend?q=c1@mail.example")).as("too old to be listed")
             }
             connection.commit();
         }
-        assertThat(outbox.sendDue()).isEqualTo(EMAILS);
+        outbox.start();
+        Eventually.within(LONGEST, () -> Jdbc.count(database.pool, database.resendTable("kept")) == EMAILS);
+        outbox.close();
         database.bounceAllSent();
         database.vacuum();
     }

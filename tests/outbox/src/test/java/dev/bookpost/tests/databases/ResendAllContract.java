@@ -197,10 +197,12 @@ abstract class ResendAllContract extends CopyContract {
 
     @Test
     void a_bounced_copy_is_not_resent_once_a_newer_one_went_to_the_right_address() {
-    UUID id = bounced(welcome(ANN));
-    outbox.resend(id); deliver(); bounceWhatWasDelivered();
-    outbox.resend(id, BOB);
+        UUID id = bounced(welcome(ANN));
+        outbox.resend(id);
+        deliver();
+        bounceWhatWasDelivered();
+        outbox.resend(id, BOB);
 
-    assertThat(console.page("/resend")).contains("Nothing to resend");
+        assertThat(console.page("/resend")).contains("Nothing to resend");
     }
 }

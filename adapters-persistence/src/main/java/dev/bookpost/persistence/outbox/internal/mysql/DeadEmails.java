@@ -55,7 +55,8 @@ record DeadEmails(DSLContext db) {
                         EMAIL.EXPIRES_AT,
                         Sql.NOW,
                         DSL.field(hasLaterEmail),
-                        DSL.field(isSuppressed), EMAIL.GROUP_KEY)
+                        DSL.field(isSuppressed),
+                        EMAIL.GROUP_KEY)
                 .from(Sql.byKey(db, EMAIL))
                 .where(byKey)
                 .fetch();
@@ -70,7 +71,13 @@ record DeadEmails(DSLContext db) {
                         dead,
                         isCopy(dead));
         return rows.map(Records.mapping((id, seq, expiresAt, now, superseded, suppressed, group) -> new DeadMail(
-                id, seq, RequeueRule.objection(expiresAt, now, (superseded && !free.contains(id)) || RequeueRule.hasLeftGroup(group), suppressed))));
+                id,
+                seq,
+                RequeueRule.objection(
+                        expiresAt,
+                        now,
+                        (superseded && !free.contains(id)) || RequeueRule.hasLeftGroup(group),
+                        suppressed))));
     }
 
     /**

@@ -67,8 +67,10 @@ record KeptCleanup(DSLContext db, ResendTables tables) {
     int deleteErased(int limit) {
         ResendTables.Emails emails = tables.emails();
         TableField<?, UUID> keptId = tables.kept().id();
-        if (!db.fetchExists(tableOf(keptId))) { return 0; }
-// An erased recipient is empty, and MariaDB's EMPTY_STRING_IS_NULL would read an empty literal as null.
+        if (!db.fetchExists(tableOf(keptId))) {
+            return 0;
+        }
+        // An erased recipient is empty, and MariaDB's EMPTY_STRING_IS_NULL would read an empty literal as null.
         return delete(db.select(emails.id())
                 .from(tableOf(emails.id()))
                 .where(emails.recipient().eq(DSL.field("left('x', 0)", String.class)))

@@ -29,8 +29,11 @@ final class Savepoints {
         db.execute("savepoint bookpost_kept");
         try {
             work.run();
-if (db.family() == SQLDialect.POSTGRES) { // or each row that is locked before and changed afterwards needs a multixact
-db.execute("release savepoint bookpost_kept"); }
+            if (db.family()
+                    == SQLDialect
+                            .POSTGRES) { // or each row that is locked before and changed afterwards needs a multixact
+                db.execute("release savepoint bookpost_kept");
+            }
             return Optional.empty();
         } catch (DataAccessException failure) {
             try {

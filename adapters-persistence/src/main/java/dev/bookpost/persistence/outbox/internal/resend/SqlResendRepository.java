@@ -102,7 +102,13 @@ public abstract class SqlResendRepository implements ResendRepository {
     public void erase(Collection<UUID> ids) {
         if (!ids.isEmpty()) {
             Savepoints.ifPermitted(db, () -> new KeptCleanup(db, tables).delete(ids) > 0);
-Savepoints.ifPermitted(db, () -> new KeptCleanup(db, tables).delete(linksFrom(ids).stream().map(Link::copyId).toList()) > 0);
+            Savepoints.ifPermitted(
+                    db,
+                    () -> new KeptCleanup(db, tables)
+                                    .delete(linksFrom(ids).stream()
+                                            .map(Link::copyId)
+                                            .toList())
+                            > 0);
         }
     }
 

@@ -108,6 +108,8 @@ record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, Mail
 
     /** Behind next week's survey, a copy would wait a week. The new name leaves out the old one, which can hold an address. */
     private String groupOfCopies(String group) {
-        return store.scheduledIn(group).map(scheduled -> RequeueRule.RESENT_GROUP + scheduled).orElse(group);
+        return store.scheduledIn(group)
+                .map(scheduled -> RequeueRule.RESENT_GROUP + scheduled)
+                .orElse(group);
     }
 }

@@ -53,9 +53,11 @@ record Lineage(
     }
 
     /** Whether no copy of the first email is newer than this one, whatever its recipient. */
-boolean isNewestOfFamily() { return links.isEmpty() || links.getLast().copyId().equals(id()); }
+    boolean isNewestOfFamily() {
+        return links.isEmpty() || links.getLast().copyId().equals(id());
+    }
 
-/** Returns the first email and all its copies. */
+    /** Returns the first email and all its copies. */
     Set<UUID> familyIds() {
         return Stream.concat(Stream.of(firstId), links.stream().map(Link::copyId))
                 .collect(Collectors.toSet());

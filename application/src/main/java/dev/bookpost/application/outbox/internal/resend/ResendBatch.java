@@ -124,7 +124,8 @@ final class ResendBatch {
             boolean isSuperseded = isBlocked || !each.isNewestOfFamily() || each.firstSeq() < fromSeq;
             Optional<Copier.Approved> copy = judge(each, isSuperseded, complaints.contains(each.id()));
             copy.ifPresent(chosen::add);
-            isBlocked |= standsForFamily && copy.isEmpty() && !each.email().dueAt().isAfter(now);
+            isBlocked |=
+                    standsForFamily && copy.isEmpty() && !each.email().dueAt().isAfter(now);
         }
         return chosen;
     }

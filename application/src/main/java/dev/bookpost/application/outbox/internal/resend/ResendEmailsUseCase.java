@@ -98,12 +98,21 @@ public record ResendEmailsUseCase(
      *
      * @param address null for the email's own recipient. Whoever can choose another can read the email, and so needs that right
      */
-    public UUID sendCopy(UUID id, @Nullable EmailAddress address) { return copy(id, address, original -> {}); }
+    public UUID sendCopy(UUID id, @Nullable EmailAddress address) {
+        return copy(id, address, original -> {});
+    }
 
-/** Like {@link #sendCopy}, for a caller that has just found this email to be the latest. After a double click, it no longer is. */
-public UUID sendFirstCopy(UUID id) { return copy(id, null, original -> ResendRefusal.STILL_QUEUED.throwIf(!original.copyIds().isEmpty())); }
+    /** Like {@link #sendCopy}, for a caller that has just found this email to be the latest. After a double click, it no longer is. */
+    public UUID sendFirstCopy(UUID id) {
+        return copy(
+                id,
+                null,
+                original ->
+                        ResendRefusal.STILL_QUEUED.throwIf(!original.copyIds().isEmpty()));
+    }
 
-private UUID copy(UUID id, @Nullable EmailAddress address, Consumer<Lineage> checkUnderLock) { operator.requireMayChange();
+    private UUID copy(UUID id, @Nullable EmailAddress address, Consumer<Lineage> checkUnderLock) {
+        operator.requireMayChange();
         Copied copied = inTransaction(copier -> {
             boolean isLocked = copier.lock(List.of(copier.load(id).email())).contains(id);
             Lineage original = copier.load(id);
@@ -113,7 +122,7 @@ private UUID copy(UUID id, @Nullable EmailAddress address, Consumer<Lineage> che
                 throw new Operator.NotPermitted();
             }
             ResendRefusal.STILL_QUEUED.throwIf(!isLocked);
-checkUnderLock.accept(original);
+            checkUnderLock.accept(original);
             UUID copyId = copier.queue(List.of(copier.check(original, address == null ? null : address.value())))
                     .getFirst();
             copier.store()

@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 public final class RequeueRule {
 
     /** Starts the name of a group that resent emails were given, because their own had a later email that was not due. */
-public static final String RESENT_GROUP = "bookpost-resent:";
+    public static final String RESENT_GROUP = "bookpost-resent:";
 
-private RequeueRule() {}
+    private RequeueRule() {}
 
-/** Whether an email has left its group in that way. It counts as having a later email, although its new group shows none. */
-public static boolean hasLeftGroup(@Nullable String group) { return group != null && group.startsWith(RESENT_GROUP); }
+    /** Whether an email has left its group in that way. It counts as having a later email, although its new group shows none. */
+    public static boolean hasLeftGroup(@Nullable String group) {
+        return group != null && group.startsWith(RESENT_GROUP);
+    }
 
     /**
      * Returns why it cannot, or nothing if it can.
