@@ -24,6 +24,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A database whose encoding cannot hold every character. */
@@ -38,7 +39,11 @@ class Latin1DatabaseTest {
         return TestDatabase.pool(other.url().replace("/" + name, "/" + name + "_latin1"));
     }
 
-    @AfterAll
+    /** A refused email would become due during the next test. */
+@AfterEach
+void emptyTheQueue() { new Sql(POOL.getJdbcUrl()).execute("delete from bookpost.email_outbox"); }
+
+@AfterAll
     static void closePool() {
         POOL.close();
     }
