@@ -1687,7 +1687,7 @@ components:
         room: { type: string }
         free: { type: integer }
         waiting: { type: integer }
-        bookable: { type: boolean }
+        bookable: { type: boolean, description: "Whether the class takes bookings or, if `free` is 0, waitlist requests. For example, it is false while its teacher or room is in use" }
         cancelled: { type: boolean, description: Absent unless it is true }
     Substitute:
       type: object
