@@ -19,8 +19,10 @@
 @endif
 @if(visit.mayChange() && resend.whyNoContents() == null)
   @if(resend.refusal() == null)
-    <form method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
+    <form class="line" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
+      <input type="hidden" name="copies" value="${related.copyCount()}">
       <button name="do" value="copy">${words.text("resend.button")}</button>
+      @if(shown.email().mail().finishedAt() == null)<span class="soft small">${words.text("resend.dead")}</span>@endif
     </form>
   @elseif(shown.email().mail().finishedAt() != null || related.blocksRequeue())
     <p class="soft">${words.text(resend.refusal().textKey())}</p>
@@ -28,6 +30,7 @@
   @if(resend.takesAddress())
     <details><summary class="plain">${words.text("resend.elsewhere")}</summary>
       <form class="stack tight" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
+        <input type="hidden" name="copies" value="${related.copyCount()}">
         <div class="filters">
           <div class="field main"><label for="address">${words.text("console.address")}</label><input id="address" name="address" type="email" maxlength="254" autocomplete="off" required></div>
           <button name="do" value="copy">${words.text("relay.send")}</button>

@@ -1,5 +1,7 @@
 package dev.bookpost.http.outbox.internal;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.application.outbox.internal.operations.EmailStatus;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.resend.ResendInfo;
@@ -88,7 +90,8 @@ public record EmailPage(
                 ? null
                 : EmailAddress.parseAnyHost(visit.parameters().first("address"))
                         .orElseThrow(() -> ConsoleError.invalid("console.address.invalid"));
-        UUID copyId = visit.resending(resends -> resends.sendCopy(id, address));
+        int knownCopies = requireNonNullElse(visit.parameters().parse("copies", "fault.unreadable", Integer::valueOf), Integer.MAX_VALUE);
+UUID copyId = visit.resending(resends -> resends.sendCopy(id, address, knownCopies));
         return visit.redirect("/mails/" + copyId + visit.search().queryString());
     }
 

@@ -76,7 +76,7 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
                         .filter(email -> email.reference().equals(bookingId) || mightMentionDate(actor, email, booking))
                         .findFirst()
                         .orElseThrow(() -> Refusal.because(Refusal.Code.WRONG_STATE, "booking.resend.none"));
-        explainingRefusal(() -> asStaff(actor).sendFirstCopy(latest.id()));
+        explainingRefusal(() -> asStaff(actor).sendCopy(latest.id(), null, 0));
     }
 
     /** An email about several dates of a series refers only to the first of them. */
@@ -116,7 +116,7 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
         List<Refusal> refusals = new ArrayList<>();
         for (UUID emailId : failed) {
             try {
-                explainingRefusal(() -> asStaff(actor).sendFirstCopy(emailId));
+                explainingRefusal(() -> asStaff(actor).sendCopy(emailId, null, 0));
             } catch (Refusal refusal) {
                 refusals.add(refusal);
             }

@@ -99,19 +99,10 @@ public record ResendEmailsUseCase(
      * @param address null for the email's own recipient. Whoever can choose another can read the email, and so needs that right
      */
     public UUID sendCopy(UUID id, @Nullable EmailAddress address) {
-        return copy(id, address, original -> {});
-    }
+        return sendCopy(id, address, Integer.MAX_VALUE); }
 
-    /** Like {@link #sendCopy}, for a caller that has just found this email to be the latest. After a double click, it no longer is. */
-    public UUID sendFirstCopy(UUID id) {
-        return copy(
-                id,
-                null,
-                original ->
-                        ResendRefusal.STILL_QUEUED.throwIf(!original.copyIds().isEmpty()));
-    }
-
-    private UUID copy(UUID id, @Nullable EmailAddress address, Consumer<Lineage> checkUnderLock) {
+/** Like the other form, but refuses if the email has more copies than the caller has seen, so that a double click queues one. */
+public UUID sendCopy(UUID id, @Nullable EmailAddress address, int knownCopies) {
         operator.requireMayChange();
         Copied copied = inTransaction(copier -> {
             boolean isLocked = copier.lock(List.of(copier.load(id).email())).contains(id);
@@ -122,7 +113,7 @@ public record ResendEmailsUseCase(
                 throw new Operator.NotPermitted();
             }
             ResendRefusal.STILL_QUEUED.throwIf(!isLocked);
-            checkUnderLock.accept(original);
+            ResendRefusal.ALREADY_COPIED.throwIf(original.copyIds().size() > knownCopies);
             UUID copyId = copier.queue(List.of(copier.check(original, address == null ? null : address.value())))
                     .getFirst();
             copier.store()

@@ -33,16 +33,16 @@ public record ResendInfo(
     /**
      * The emails that the page links to.
      *
-     * @param copies the newest few, newest first
+     * @param copies the newest few that are not erased, newest first
      * @param later the newest email that follows it in its group
      * @param blocksRequeue whether that is why this dead email cannot be requeued
      */
     public record Related(
             @Nullable UUID originalId,
-            List<TrackedMail> copies,
+            int copyCount, List<TrackedMail> copies,
             @Nullable TrackedMail later,
             boolean blocksRequeue) {
-        static final Related NONE = new Related(null, List.of(), null, false);
+        static final Related NONE = new Related(null, 0, List.of(), null, false);
     }
 
     private static final int MOST_READ = 20;
@@ -88,7 +88,7 @@ public record ResendInfo(
                 lineage.copyIds().reversed().stream().limit(MOST_READ).toList();
         return new Related(
                 lineage.originalId().orElse(null),
-                copier.load(copyIds).stream().map(Lineage::email).toList(),
+                lineage.copyIds().size(), copier.load(copyIds).stream().map(Lineage::email).filter(copy -> !copy.recipient().isEmpty()).toList(),
                 later(copier, lineage, blocksRequeue).orElse(null),
                 blocksRequeue);
     }

@@ -8,7 +8,9 @@ public enum ResendRefusal {
     NOT_FOUND,
     /** It is waiting or in flight. */
     STILL_QUEUED,
-    /** Its recipient has been erased. */
+    /** It has got a copy since the caller last looked, as after a double click. */
+ALREADY_COPIED,
+/** Its recipient has been erased. */
     ERASED,
     WITHDRAWN_OR_DISCARDED,
     /** Keeping was off, or its period has ended. */
