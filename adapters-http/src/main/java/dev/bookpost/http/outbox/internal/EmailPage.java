@@ -90,8 +90,9 @@ public record EmailPage(
                 ? null
                 : EmailAddress.parseAnyHost(visit.parameters().first("address"))
                         .orElseThrow(() -> ConsoleError.invalid("console.address.invalid"));
-        int knownCopies = requireNonNullElse(visit.parameters().parse("copies", "fault.unreadable", Integer::valueOf), Integer.MAX_VALUE);
-UUID copyId = visit.resending(resends -> resends.sendCopy(id, address, knownCopies));
+        int knownCopies = requireNonNullElse(
+                visit.parameters().parse("copies", "fault.unreadable", Integer::valueOf), Integer.MAX_VALUE);
+        UUID copyId = visit.resending(resends -> resends.sendCopy(id, address, knownCopies));
         return visit.redirect("/mails/" + copyId + visit.search().queryString());
     }
 

@@ -249,15 +249,15 @@ abstract class CopyContract extends KeepingPrivilegesContract {
 
     @Test
     void a_form_that_is_submitted_twice_queues_one_copy() {
-    String path = "/mails/" + send(welcome(ANN));
-    for (int round = 0; round < 2; round++) {
-    String form = "do=copy&" + ConsoleClient.hiddenFieldsOf(console.page(path));
-    console.post(path, form);
+        String path = "/mails/" + send(welcome(ANN));
+        for (int round = 0; round < 2; round++) {
+            String form = "do=copy&" + ConsoleClient.hiddenFieldsOf(console.page(path));
+            console.post(path, form);
 
-    assertThat(ConsoleClient.textOf(console.post(path, form))).contains("has just been queued");
-    assertThat(deliver()).hasSize(1);
-    }
-    outbox.erase(ANN);
-    assertThat(console.page(path)).doesNotContain("Copy to");
+            assertThat(ConsoleClient.textOf(console.post(path, form))).contains("has just been queued");
+            assertThat(deliver()).hasSize(1);
+        }
+        outbox.erase(ANN);
+        assertThat(console.page(path)).doesNotContain("Copy to");
     }
 }

@@ -40,10 +40,12 @@ class Latin1DatabaseTest {
     }
 
     /** A refused email would become due during the next test. */
-@AfterEach
-void emptyTheQueue() { new Sql(POOL.getJdbcUrl()).execute("delete from bookpost.email_outbox"); }
+    @AfterEach
+    void emptyTheQueue() {
+        new Sql(POOL.getJdbcUrl()).execute("delete from bookpost.email_outbox");
+    }
 
-@AfterAll
+    @AfterAll
     static void closePool() {
         POOL.close();
     }

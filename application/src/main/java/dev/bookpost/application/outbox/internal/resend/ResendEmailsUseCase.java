@@ -99,10 +99,11 @@ public record ResendEmailsUseCase(
      * @param address null for the email's own recipient. Whoever can choose another can read the email, and so needs that right
      */
     public UUID sendCopy(UUID id, @Nullable EmailAddress address) {
-        return sendCopy(id, address, Integer.MAX_VALUE); }
+        return sendCopy(id, address, Integer.MAX_VALUE);
+    }
 
-/** Like the other form, but refuses if the email has more copies than the caller has seen, so that a double click queues one. */
-public UUID sendCopy(UUID id, @Nullable EmailAddress address, int knownCopies) {
+    /** Like the other form, but refuses if the email has more copies than the caller has seen, so that a double click queues one. */
+    public UUID sendCopy(UUID id, @Nullable EmailAddress address, int knownCopies) {
         operator.requireMayChange();
         Copied copied = inTransaction(copier -> {
             boolean isLocked = copier.lock(List.of(copier.load(id).email())).contains(id);

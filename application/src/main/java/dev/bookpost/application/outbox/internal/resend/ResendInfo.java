@@ -39,7 +39,8 @@ public record ResendInfo(
      */
     public record Related(
             @Nullable UUID originalId,
-            int copyCount, List<TrackedMail> copies,
+            int copyCount,
+            List<TrackedMail> copies,
             @Nullable TrackedMail later,
             boolean blocksRequeue) {
         static final Related NONE = new Related(null, 0, List.of(), null, false);
@@ -88,7 +89,11 @@ public record ResendInfo(
                 lineage.copyIds().reversed().stream().limit(MOST_READ).toList();
         return new Related(
                 lineage.originalId().orElse(null),
-                lineage.copyIds().size(), copier.load(copyIds).stream().map(Lineage::email).filter(copy -> !copy.recipient().isEmpty()).toList(),
+                lineage.copyIds().size(),
+                copier.load(copyIds).stream()
+                        .map(Lineage::email)
+                        .filter(copy -> !copy.recipient().isEmpty())
+                        .toList(),
                 later(copier, lineage, blocksRequeue).orElse(null),
                 blocksRequeue);
     }

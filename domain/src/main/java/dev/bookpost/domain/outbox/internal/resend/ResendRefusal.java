@@ -9,8 +9,8 @@ public enum ResendRefusal {
     /** It is waiting or in flight. */
     STILL_QUEUED,
     /** It has got a copy since the caller last looked, as after a double click. */
-ALREADY_COPIED,
-/** Its recipient has been erased. */
+    ALREADY_COPIED,
+    /** Its recipient has been erased. */
     ERASED,
     WITHDRAWN_OR_DISCARDED,
     /** Keeping was off, or its period has ended. */
