@@ -129,7 +129,7 @@ abstract class MigrationContract {
 
     /** A table without its grant fails in the same way. */
     @Test
-    void every_table_must_be_usable_for_the_outbox_to_count_as_migrated() throws SQLException {
+    void every_table_that_sending_needs_must_be_usable_for_the_outbox_to_count_as_migrated() throws SQLException {
         MailOutbox.builder(pool).build().close();
         List<String> tables = new ArrayList<>();
         try (Connection connection = pool.getConnection();
@@ -144,7 +144,8 @@ abstract class MigrationContract {
 
         assertThat(tables).isNotEmpty().allSatisfy(table -> {
             Jdbc.query(pool, "alter table " + table + " rename to elsewhere");
-            assertThat(MailOutbox.builder(pool).isMigrated()).as(table).isFalse();
+            boolean isOnlyForResending = table.matches("(?i)bookpost_(kept|copy)");
+            assertThat(MailOutbox.builder(pool).isMigrated()).as(table).isEqualTo(isOnlyForResending);
             Jdbc.query(pool, "alter table elsewhere rename to " + table);
         });
     }
