@@ -1,18 +1,20 @@
 package dev.bookpost.tests.studio;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.application.desk.internal.StudioResends;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
+import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.outbox.ResendResult.Outcome;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Browser;
@@ -29,6 +31,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -206,7 +209,9 @@ class StudioResendTest {
                 .contains("only go to its member");
         List.of(viewer, STUDIO.member("Eve")).forEach(person -> person.submit("/bookings/" + booking + "/resend"));
         List.of(viewer, DESK).forEach(person -> person.submit("/console/mails/" + id, "do=copy"));
-        assertThat(MailOutbox.builderFor(store).build().resend(id).outcome()).isEqualTo(Outcome.SERVICE_EMAIL);
+        ResendEmailsUseCase inOtherHost = ResendEmailsUseCase.of(
+                new Operations(store, new Operator("shop", true, true)), (mail, part) -> Optional.empty());
+        assertThatThrownBy(() -> inOtherHost.sendCopy(id, null)).hasMessage("UNVERIFIABLE");
         assertThat(STUDIO.column("select copy_id from email_copy")).isEmpty();
 
         String copy = resend(OWNER, id).expect(201).text("id");
