@@ -91,7 +91,7 @@ class ConsoleTest {
         assertThat(operator.open(mail)).contains("Booking confirmed", "552 5.2.2 Mailbox full", "Resend");
         assertThat(operator.send(mail, "do=discard"))
                 .contains("Discarded", "1 email discarded by owner@studio.example",
-                        "Content is deleted once an email is sent, withdrawn, discarded or expired");
+                        "Content is deleted when an email is withdrawn or discarded");
     }
 
     @Test
