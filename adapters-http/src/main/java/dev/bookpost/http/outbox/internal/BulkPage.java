@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operations.Tab;
-import dev.bookpost.application.outbox.internal.operations.QueuedEmails;
 import dev.bookpost.application.outbox.internal.operations.StaleCountException;
 import dev.bookpost.application.outbox.internal.operations.SubjectFilter;
 import dev.bookpost.domain.outbox.ActionResult;
@@ -64,7 +63,7 @@ public record BulkPage(
         if (isAboutQueue(visit)) {
             EmailQuery counted = operations.upToNow(selected);
             fields.put("upTo", List.of(String.valueOf(counted.upToSeq())));
-            plan = new QueuedEmails(operations, counted, subject(visit)).plan();
+            plan = operations.queued(counted, subject(visit)).plan();
             fields.put("matched", List.of(String.valueOf(plan.result().matched())));
         } else {
             Instant now = operations.now();
@@ -103,7 +102,7 @@ public record BulkPage(
             if (upTo == null || matched == null) {
                 throw ConsoleError.invalid("fault.unreadable", upTo == null ? "upTo" : "matched");
             }
-            return new QueuedEmails(operations, selected.between(0, upTo), subject(visit)).discardConfirmed(matched);
+            return operations.queued(selected.between(0, upTo), subject(visit)).discardConfirmed(matched);
         }
         DeadBatches dead = dead(visit, selected, Search.time(visit, "before"));
         return isDiscard(visit)

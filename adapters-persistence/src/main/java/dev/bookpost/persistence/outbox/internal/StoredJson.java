@@ -33,6 +33,11 @@ public final class StoredJson {
         }
     }
 
+    /** Returns the value as compact JSON. */
+    public static String write(Object value) {
+        return MAPPER.valueToTree(value).toString();
+    }
+
     /** A damaged log is read as empty, because one bad row must not stop every claim. */
     public static List<Attempt> readLog(String json) {
         if (json.equals("[]")) {

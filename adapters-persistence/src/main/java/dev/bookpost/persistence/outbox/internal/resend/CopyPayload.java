@@ -1,12 +1,10 @@
 package dev.bookpost.persistence.outbox.internal.resend;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.storage.Envelope;
-import dev.bookpost.persistence.Json;
+import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.util.Map;
-import org.jooq.JSONB;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,11 +24,11 @@ public record CopyPayload(String contents, String envelopeJson) {
             return new CopyPayload(payload, "{}");
         }
         String stored = payload.substring(key + ENVELOPE_KEY.length(), payload.length() - 1);
-        Envelope envelope = Json.read(JSONB.valueOf(stored), new TypeReference<Envelope>() {});
+        Envelope envelope = StoredJson.read(stored, Envelope.class)
+                .orElseThrow(() -> new IllegalArgumentException("The email's stored envelope cannot be read"));
         return new CopyPayload(
                 payload.substring(0, payload.lastIndexOf(',', key)) + "}",
-                Json.write(Map.of("envelope", envelope.forResend(copy.recipient())))
-                        .data());
+                StoredJson.write(Map.of("envelope", envelope.forResend(copy.recipient()))));
     }
 
     /** Returns both parts as one payload. */

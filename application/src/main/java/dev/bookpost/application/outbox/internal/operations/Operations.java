@@ -443,16 +443,21 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return query.between(query.afterSeq(), Math.min(newest, query.upToSeq()));
     }
 
+    /** Selects the queued emails that match the query, and the subject unless that is null. */
+    public QueuedEmails queued(EmailQuery query, @Nullable SubjectFilter subject) {
+        return new QueuedEmails(this, query, subject);
+    }
+
     /** Discards the matching {@link QueuedEmails}, and leaves those that are dead or in flight. */
     public BulkResult discardQueued(EmailQuery query, boolean dryRun) {
         operator.requireMayChange();
-        QueuedEmails queued = new QueuedEmails(this, query, null);
+        QueuedEmails queued = queued(query, null);
         return dryRun ? queued.plan().result() : queued.discardAtMost(Integer.MAX_VALUE);
     }
 
     /** Discards queued emails as {@link QueuedEmails#discardConfirmed} does. */
     public BulkResult discardConfirmed(EmailQuery counted, int confirmed) {
-        return new QueuedEmails(this, counted, null).discardConfirmed(confirmed);
+        return queued(counted, null).discardConfirmed(confirmed);
     }
 
     <R> R change(Function<MailDesk, R> work) {
