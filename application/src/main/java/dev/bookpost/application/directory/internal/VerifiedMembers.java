@@ -83,7 +83,7 @@ public record VerifiedMembers(Transactions transactions, Approvals approvals) {
         return tx.members().lockExisting(id);
     }
 
-    /** Locks out whoever signed up with this address, who may be a stranger. */
+    /** Revokes the existing access, because a stranger may have signed up with this address. */
     private static void revokeAccess(Transaction tx, Member member) {
         tx.members().removeTokensExcept(member); // A pending correction ends with its links.
         StudioRepositories.of(tx).waitlistRequests().ifPresent(requests -> requests.remove(member.id()));

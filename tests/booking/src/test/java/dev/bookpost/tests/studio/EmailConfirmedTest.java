@@ -131,7 +131,7 @@ class EmailConfirmedTest {
     }
 
     @Test
-    void whoever_signed_up_with_her_address_keeps_nothing_and_she_can_reset_the_password() {
+    void a_stranger_who_signed_up_with_her_address_loses_access_and_she_can_reset_the_password() {
         Person sam = signedIn(account("unconfirmed"));
         UUID id = sam.member().id();
         UUID room = STUDIO.resource("'capacity': 1");

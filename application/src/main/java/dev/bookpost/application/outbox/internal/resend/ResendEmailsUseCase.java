@@ -96,7 +96,7 @@ public record ResendEmailsUseCase(
     /**
      * Queues a copy of one email, and returns its id.
      *
-     * @param address null for the email's own recipient. Whoever can choose another can read the email, and so needs that right
+     * @param address null for the email's own recipient. Another address requires the right to read contents, because it reveals them
      */
     public UUID sendCopy(UUID id, @Nullable EmailAddress address) {
         return sendCopy(id, address, Integer.MAX_VALUE);
