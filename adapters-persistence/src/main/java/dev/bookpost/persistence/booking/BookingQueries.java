@@ -8,8 +8,13 @@ import static dev.bookpost.persistence.jdbc.SqlTemplate.parameter;
 import static dev.bookpost.persistence.jdbc.SqlTemplate.parameters;
 
 import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.Field;
@@ -18,7 +23,7 @@ import org.jooq.SelectConditionStep;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
-/** The queries that every new booking runs. */
+/** The queries that every new booking runs, and conditions on bookings. */
 @NullMarked
 final class BookingQueries {
 
@@ -93,6 +98,22 @@ final class BookingQueries {
         Field<Object> period = DSL.field(DSL.select(range(FROM, TO)));
         return DSL.condition("{0} && {1}", range(BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT), period)
                 .and(BOOKING.FREE_AGAIN_AT.gt(DSL.select(FROM)));
+    }
+
+    /** Takes three parameters for any number of times. */
+    static Condition isAtAny(Map<UUID, List<Slot>> timesByResource) {
+        List<UUID> ids = new ArrayList<>();
+        List<Slot> times = new ArrayList<>();
+        timesByResource.forEach((id, own) -> {
+            ids.addAll(Collections.nCopies(own.size(), id));
+            times.addAll(own);
+        });
+        return DSL.condition(
+                "{0} in (select * from unnest({1}, {2}, {3}))",
+                DSL.row(BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.ENDS_AT),
+                DSL.val(ids.toArray(UUID[]::new)),
+                DSL.val(times.stream().map(Slot::start).toArray(Instant[]::new)),
+                DSL.val(times.stream().map(Slot::end).toArray(Instant[]::new)));
     }
 
     private static Field<Object> range(Field<Instant> start, Field<Instant> end) {

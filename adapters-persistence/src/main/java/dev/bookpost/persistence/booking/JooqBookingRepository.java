@@ -198,6 +198,12 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                 BOOKING.ENDS_AT.eq(slot.end())));
     }
 
+    @Internal
+    @Override
+    public Map<Booking, Member> liveAtAny(Map<UUID, List<Slot>> timesByResource) {
+        return timesByResource.isEmpty() ? Map.of() : withMembers(IS_LIVE.and(BookingQueries.isAtAny(timesByResource)));
+    }
+
     /** The limit makes PostgreSQL look up each member by id. For a plain join, it may read all members to find a few dozen. */
     private Map<Booking, Member> withMembers(Condition condition) {
         var member = MEMBER.as("booker");

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -119,9 +120,16 @@ record JooqNoticeRepository(DSLContext db) implements NoticeRepository {
     }
 
     @Override
-    public boolean awaitsCall(UUID bookingId) {
-        return db.fetchExists(
-                MEMBER_CALL, MEMBER_CALL.BOOKING_ID.eq(bookingId), JooqCallRepository.CALLED_OFF_WITHOUT_EMAIL);
+    public Set<UUID> awaitingCall(List<UUID> bookingIds) {
+        if (bookingIds.isEmpty()) {
+            return Set.of();
+        }
+        return db.select(MEMBER_CALL.BOOKING_ID)
+                .from(MEMBER_CALL)
+                .where(
+                        MEMBER_CALL.BOOKING_ID.eq(DSL.any(bookingIds.toArray(UUID[]::new))),
+                        JooqCallRepository.CALLED_OFF_WITHOUT_EMAIL)
+                .fetchSet(MEMBER_CALL.BOOKING_ID);
     }
 
     @Override

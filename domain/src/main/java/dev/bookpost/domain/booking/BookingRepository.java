@@ -5,6 +5,7 @@ import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +114,17 @@ public interface BookingRepository {
         Map<Booking, Member> found =
                 new LinkedHashMap<>(withMembers(new Filter(null, resourceId, null, slot.start(), slot.end())));
         found.keySet().removeIf(booking -> !booking.state().isLive() || !booking.slot().equals(slot));
+        return found;
+    }
+
+    /** Like {@link #liveAt}, for several times of several resources. The bookings are in order of start. */
+    @Internal
+    default Map<Booking, Member> liveAtAny(Map<UUID, List<Slot>> timesByResource) {
+        Map<Booking, Member> found = new LinkedHashMap<>();
+        timesByResource.entrySet().stream()
+                .flatMap(own -> own.getValue().stream().map(slot -> Map.entry(own.getKey(), slot)))
+                .sorted(Comparator.comparing(time -> time.getValue().start()))
+                .forEachOrdered(time -> found.putAll(liveAt(time.getKey(), time.getValue())));
         return found;
     }
 

@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +29,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -97,25 +97,31 @@ public record Untold(Transaction tx, Instant now) {
         if (notices == null) {
             return List.of();
         }
-        Map<Booking, Member> bookings = new LinkedHashMap<>();
-        if (filter.memberId() == null) {
-            times(filter, Untold::mayHaveNews)
-                    .forEach(time -> bookings.putAll(tx.bookings().liveAt(time.resourceId(), time.slot())));
-        } else {
-            bookings.putAll(tx.bookings().withMembers(filter));
-        }
+        Map<Booking, Member> bookings = filter.memberId() == null
+                ? tx.bookings().liveAtAny(byResource(times(filter, Untold::mayHaveNews)))
+                : tx.bookings().withMembers(filter);
         Map<UUID, Known> records = bookings.isEmpty() ? Map.of() : notices.known(List.copyOf(bookings.keySet()));
         Function<UUID, Resource> resources =
                 tx.resources().lookupOf(bookings.keySet().stream().map(Booking::resourceId));
+        Set<UUID> awaitingCall = notices.awaitingCall(records.entrySet().stream()
+                .filter(entry -> entry.getValue().calledOff())
+                .map(Map.Entry::getKey)
+                .toList());
         List<News> found = new ArrayList<>();
         bookings.forEach((booking, member) -> {
             Known known = requireNonNull(records.get(booking.id()));
             if (booking.state().isLive() && isExpected(booking, known)) {
                 Resource resource = resources.apply(booking.resourceId());
-                found.add(new News(booking, resource, member, known, topics(notices, booking, resource, known)));
+                found.add(new News(booking, resource, member, known, topics(booking, resource, known, awaitingCall)));
             }
         });
         return found;
+    }
+
+    private static Map<UUID, List<Slot>> byResource(List<BookedTime> times) {
+        return times.stream()
+                .collect(Collectors.groupingBy(
+                        BookedTime::resourceId, Collectors.mapping(BookedTime::slot, Collectors.toList())));
     }
 
     private static boolean mayHaveNews(Resource resource, BookedTime time) {
@@ -152,12 +158,12 @@ public record Untold(Transaction tx, Instant now) {
                 && (!booking.slot().start().isBefore(now) || known.noticedAt() != null);
     }
 
-    private static List<Topic> topics(NoticeRepository notices, Booking booking, Resource resource, Known known) {
+    private static List<Topic> topics(Booking booking, Resource resource, Known known, Set<UUID> awaitingCall) {
         if (resource.isCalledOff(booking.slot())) {
             return known.calledOff() ? List.of() : List.of(Topic.CALLED_OFF);
         }
         Set<Topic> topics = new TreeSet<>(known.changed());
-        if (known.calledOff() && !notices.awaitsCall(booking.id())) {
+        if (known.calledOff() && !awaitingCall.contains(booking.id())) {
             topics.add(Topic.RESTORED);
         }
         if (!known.end()

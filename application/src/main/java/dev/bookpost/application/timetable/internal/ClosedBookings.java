@@ -19,9 +19,11 @@ import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record ClosedBookings(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
     private static final int CANCELLED_PER_TRANSACTION = 100;
+
+    /** A long closure can have more bookings than fit in memory. */
+    private static final int READ_AT_ONCE = 1_000;
 
     public int count(Member reader, @Nullable UUID resourceId, @Nullable Slot period) {
         Access.toRead(reader);
@@ -90,17 +95,38 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
                 : new Filter(null, resourceId, null, period.start(), period.end());
         Map<UUID, Map<Slot, Integer>> booked = tx.bookings().countLiveByResource(filter);
         List<UUID> found = new ArrayList<>();
+        Map<UUID, List<Slot>> unread = new HashMap<>();
+        int unreadBookings = 0;
         for (Resource resource : resourceId == null
                 ? tx.resources().all()
                 : List.of(tx.resources().get(resourceId))) {
-            booked.getOrDefault(resource.id(), Map.of()).keySet().stream()
-                    .filter(slot -> slot.end().isAfter(clock.instant()) && resource.isCalledOff(slot, clock.instant()))
-                    .sorted(Comparator.comparing(Slot::start))
-                    .flatMap(slot -> tx.bookings().liveAt(resource.id(), slot).keySet().stream())
-                    .filter(this::isCancellable)
-                    .forEach(booking -> found.add(booking.id()));
+            Map<Slot, Integer> counts = booked.getOrDefault(resource.id(), Map.of());
+            for (Slot slot : calledOff(resource, counts.keySet())) {
+                unread.computeIfAbsent(resource.id(), id -> new ArrayList<>()).add(slot);
+                unreadBookings += counts.getOrDefault(slot, 0);
+                if (unreadBookings >= READ_AT_ONCE) {
+                    found.addAll(cancellableAt(tx, unread));
+                    unread.clear();
+                    unreadBookings = 0;
+                }
+            }
         }
+        found.addAll(cancellableAt(tx, unread));
         return found;
+    }
+
+    private List<Slot> calledOff(Resource resource, Set<Slot> times) {
+        return times.stream()
+                .filter(slot -> slot.end().isAfter(clock.instant()) && resource.isCalledOff(slot, clock.instant()))
+                .sorted(Comparator.comparing(Slot::start))
+                .toList();
+    }
+
+    private List<UUID> cancellableAt(Transaction tx, Map<UUID, List<Slot>> times) {
+        return tx.bookings().liveAtAny(times).keySet().stream()
+                .filter(this::isCancellable)
+                .map(Booking::id)
+                .toList();
     }
 
     private boolean isCancellable(Booking booking) {

@@ -46,8 +46,8 @@ public interface NoticeRepository {
     /** Returns what is known about each of these bookings, by id. */
     Map<UUID, Known> known(List<Booking> bookings);
 
-    /** Whether staff are still the only ones who know that a booking was called off: there was no email, and no call yet. */
-    boolean awaitsCall(UUID bookingId);
+    /** Returns those of these bookings that only staff know were called off: there was no email, and no call yet. */
+    Set<UUID> awaitingCall(List<UUID> bookingIds);
 
     /** Saves everything except the changed details. */
     void save(Booking booking, Known known);
