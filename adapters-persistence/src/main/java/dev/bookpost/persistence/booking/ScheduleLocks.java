@@ -85,7 +85,7 @@ record ScheduleLocks(DSLContext db) {
 
     /** Two ids with the same hash only wait for each other. */
     void lockBookingId(UUID id) {
-        SqlTemplate.fetchTogether(List.of(LOCK_BOOKING_ID.on(db).bind(HASH, id.hashCode())));
+        LOCK_BOOKING_ID.on(db).bind(HASH, id.hashCode()).sendWithNext();
     }
 
     private static SqlTemplate lockRows(Condition which) {

@@ -15,7 +15,6 @@ import org.jooq.SQLDialect;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
 import org.jooq.impl.DefaultConfiguration;
-import org.jooq.impl.DefaultConnectionProvider;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -99,9 +98,10 @@ public final class JdbcTransactions {
         try {
             return OwnConnections.call(dataSource, connection -> {
                 try (OpenTransaction transaction = new OpenTransaction(connection)) {
-                    Configuration configuration = POSTGRES.derive(new DefaultConnectionProvider(connection))
-                            .set(new TransactionSettings(settings));
+                    TransactionConnection provider = new TransactionConnection(connection);
+                    Configuration configuration = POSTGRES.derive(provider).set(new TransactionSettings(settings));
                     R result = work.apply(configuration.dsl());
+                    provider.sendWaiting();
                     transaction.commit();
                     return result;
                 }

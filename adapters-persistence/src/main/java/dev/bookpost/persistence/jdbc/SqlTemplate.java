@@ -13,11 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Param;
@@ -162,6 +164,20 @@ public final class SqlTemplate {
             return run(current.sql(), List.of(this), PreparedStatement::executeUpdate);
         }
 
+        /**
+         * Sends a statement whose result is not needed together with the transaction's next template, which saves a round trip. If
+         * anything else comes next, such as a jOOQ query or the commit, it is sent alone just before that. Statements keep their
+         * order, but this one's error is thrown by the later call. In a caller's own transaction, it is sent at once.
+         */
+        @Internal
+        public void sendWithNext() {
+            TransactionConnection.of(db).ifPresentOrElse(connection -> connection.defer(this), this::sendAlone);
+        }
+
+        void sendAlone() {
+            run(current.sql(), List.of(this), PreparedStatement::execute);
+        }
+
         /** Maps each row. The mapper must not keep the row. */
         public <T> List<T> fetch(Function<ResultRow, T> mapper) {
             return run(current.sql(), List.of(this), statement -> {
@@ -187,7 +203,29 @@ public final class SqlTemplate {
         }
     }
 
+    /** Runs the calls after the statement that waits in their transaction, if there is one. */
     private static <T> T run(String sql, List<Call> calls, Execution<T> execution) {
+        Call waiting = TransactionConnection.of(calls.getFirst().db)
+                .flatMap(TransactionConnection::takeWaiting)
+                .orElse(null);
+        if (waiting == null) {
+            return send(sql, calls, execution);
+        }
+        AtomicBoolean isBound = new AtomicBoolean();
+        try {
+            List<Call> all = Stream.concat(Stream.of(waiting), calls.stream()).toList();
+            return send(waiting.current.sql() + "; " + sql, all, statement -> {
+                isBound.set(true);
+                return execution.run(new PrefixedStatement(statement, 1));
+            });
+        } finally {
+            if (!isBound.get()) { // Nothing has reached the server, so the transaction can still commit.
+                waiting.sendWithNext();
+            }
+        }
+    }
+
+    private static <T> T send(String sql, List<Call> calls, Execution<T> execution) {
         DSLContext db = calls.getFirst().db;
         Connection connection =
                 requireNonNull(db.configuration().connectionProvider().acquire());

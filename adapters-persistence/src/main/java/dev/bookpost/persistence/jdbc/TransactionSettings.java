@@ -2,7 +2,6 @@ package dev.bookpost.persistence.jdbc;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -13,7 +12,6 @@ import org.jooq.ExecuteListener;
 import org.jooq.ExecuteListenerProvider;
 import org.jooq.ExecuteType;
 import org.jooq.exception.DataAccessException;
-import org.jooq.tools.jdbc.DefaultPreparedStatement;
 import org.jspecify.annotations.NullMarked;
 
 /** Sends the SET commands of one transaction together with its first statement, which saves a round trip. */
@@ -66,39 +64,6 @@ final class TransactionSettings implements ExecuteListener {
         if (!sent) {
             context.statement(new PrefixedStatement(Objects.requireNonNull(context.statement()), commands.size()));
             sent = true;
-        }
-    }
-
-    /** Hides the results of the SET commands from jOOQ. */
-    @SuppressWarnings("deprecation") // The superclass implements deprecated JDBC methods.
-    private static final class PrefixedStatement extends DefaultPreparedStatement {
-
-        private final int hiddenResults;
-
-        PrefixedStatement(PreparedStatement statement, int hiddenResults) {
-            super(statement);
-            this.hiddenResults = hiddenResults;
-        }
-
-        @Override
-        public boolean execute() throws SQLException {
-            boolean hasRows = super.execute();
-            for (int i = 0; i < hiddenResults; i++) {
-                hasRows = getMoreResults();
-            }
-            return hasRows;
-        }
-
-        @Override
-        public ResultSet executeQuery() throws SQLException {
-            execute();
-            return getResultSet();
-        }
-
-        @Override
-        public int executeUpdate() throws SQLException {
-            execute();
-            return getUpdateCount();
         }
     }
 }

@@ -217,7 +217,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
         INSERT_TOKEN.on(db)
                 .bind(new MemberTokenRecord(
                         Token.digest(token.text()), member.id(), purpose.name(), about, null, token.expiresAt()))
-                .execute();
+                .sendWithNext();
         if (purpose != Purpose.UNSUBSCRIBE) { // of which each reminder has one
             db.deleteFrom(MEMBER_TOKEN)
                     .where(MEMBER_TOKEN.DIGEST.in(select(MEMBER_TOKEN.DIGEST)

@@ -42,7 +42,7 @@ public record JooqEventRepository(DSLContext db) implements EventRepository {
                 .bind(
                         STUDIO_EVENT.STATUS,
                         event.status() == null ? null : event.status().name())
-                .execute();
+                .sendWithNext();
     }
 
     @Override

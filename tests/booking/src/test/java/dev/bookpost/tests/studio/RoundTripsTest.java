@@ -44,11 +44,11 @@ class RoundTripsTest {
     }
 
     @Test
-    void a_booking_takes_at_most_20() {
-        assertAtMost(20, () -> book(ann, yoga, FRIDAY));
+    void a_booking_takes_at_most_16_or_17_with_a_key() {
+        assertAtMost(16, () -> book(ann, yoga, FRIDAY));
         String body = TestStudio.request(yoga, FRIDAY, FRIDAY + 1).replace('\'', '"');
         assertAtMost(
-                20,
+                17,
                 () -> Client.send(ben.client()
                                 .request("/api/bookings")
                                 .header("Idempotency-Key", "one")
@@ -124,6 +124,30 @@ class RoundTripsTest {
                     insert into member_call (resource_id, member_id, booking_id, topic, starts_at, ends_at, failed)
                     select resource_id, member_id, id, unnest(array['TEACHER', 'NOT_MOVED']), starts_at, ends_at, true
                     from booking where id = ?::uuid""", booking);
+        });
+    }
+
+    @Test
+    void a_call_list_about_more_unannounced_changes_takes_no_more() {
+        assertNoGrowth(STUDIO.operator, "/studio/day", number -> {
+            String booking = book(ann, addClass(12 + number), 12 + number);
+            // Ann was told that the class is off, but it is on again.
+            STUDIO.db.execute("""
+                    insert into booking_notice (booking_id, starts_at, ends_at, status_fixed_at, called_off)
+                    select id, starts_at, ends_at, status_fixed_at, true from booking where id = ?::uuid""", booking);
+        });
+    }
+
+    @Test
+    void a_list_of_more_classes_that_no_longer_meet_takes_no_more() {
+        String path = "/studio/bookings?from=" + TestStudio.at(0) + "&to=" + TestStudio.at(WEEK);
+        assertNoGrowth(STUDIO.operator, path, number -> {
+            UUID resource = addClass(12 + number);
+            book(ann, resource, 12 + number);
+            STUDIO.db.execute(
+                    "update resource set hours = (select hours from resource where id = ?) where id = ?",
+                    yoga,
+                    resource);
         });
     }
 
