@@ -16,11 +16,11 @@ import org.postgresql.ds.PGSimpleDataSource;
 /**
  * Opens connections with Bookpost's driver defaults. Parameters in the URL override them.
  *
- * <p>The service waits 5 seconds for a free connection, and 10 for a lock, an idle poll or the next statement in a
- * transaction. An idle connection is checked every 30 seconds, and has one second to answer.
+ * <p>Other timeouts are set by {@code DatabaseSettings} and the persistence adapter. The service waits 5 seconds
+ * for a free connection, and 10 for a lock, an idle poll or the next statement in a transaction. An idle
+ * connection is checked every 30 seconds, and has one second to answer.
  *
- * <p>Named statements are turned off behind a pooler. {@code sslrootcert=system} uses the Java runtime's trusted
- * certificates, and implies {@code verify-full}.
+ * <p>Named statements are turned off behind a pooler.
  */
 @NullMarked
 final class PostgresDataSource extends PGSimpleDataSource {

@@ -24,7 +24,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** One member's details, passes, bookings and emails. */
+/**
+ * One member's details, passes, bookings and emails.
+ *
+ * <p>It shows 20 past bookings, or up to 1,000 on request. A member's own page starts with ten.
+ */
 @NullMarked
 record MemberPage(Pages pages) {
     private static final int HISTORY_SHOWN = 20;

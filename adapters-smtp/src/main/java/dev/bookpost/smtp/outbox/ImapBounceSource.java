@@ -37,7 +37,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>If fetching, the parser or the handler fails, the message is tried again on later reads, after the new messages.
  *
- * <p>After ten failures to fetch or parse a message, it is skipped until the next restart.
+ * <p>After ten failures to fetch or parse a message, it is skipped until the next restart. A message that exceeds the
+ * limits of {@link BounceParser}, or is not an email, is skipped at once.
  */
 @NullMarked
 public final class ImapBounceSource implements BounceSource {

@@ -38,6 +38,9 @@ import org.slf4j.LoggerFactory;
  * Sends finished messages over connections that stay open, and closes any connection that runs out of time.
  *
  * <p>A connection is closed once it has been idle for a send deadline.
+ *
+ * <p>While one connection tests the login at the {@link LoginGate}, the others wait for up to a quarter of the
+ * send deadline.
  */
 @NullMarked
 final class SmtpConnectionPool implements AutoCloseable {

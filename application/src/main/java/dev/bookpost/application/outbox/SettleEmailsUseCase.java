@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Step three: writes the results of sends in one short transaction. A result is written only if the email still has the
  * lease under which it was sent, so a late result never overwrites a newer one.
+ *
+ * <p>If the database rejects results, the dispatcher renews their leases, so that no other process sends those emails
+ * again. It claims no more emails once 200 rejected results are waiting.
  */
 @NullMarked
 public final class SettleEmailsUseCase {

@@ -15,7 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** A JDBC or libpq URL, split so that the part given to the driver, and thus to logs, contains no password. */
+/**
+ * A JDBC or libpq URL, split so that the part given to the driver, and thus to logs, contains no password.
+ *
+ * <p>The parameter {@code sslrootcert=system} uses the Java runtime's trusted certificates, and implies
+ * {@code verify-full}.
+ */
 @NullMarked
 public final class DatabaseUrl {
 

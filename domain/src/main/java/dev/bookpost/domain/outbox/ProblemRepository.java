@@ -14,10 +14,6 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Finds the emails that have died, expired or become delayed since a given time, inside an open transaction. Reports and the
  * console both read it. Each list ends at {@link MailDesk#MOST_COUNTED} emails.
- *
- * <p>The count of delayed emails stops at 10,001. It leaves out greylisted emails for an hour, and those to an unknown
- * domain ({@code 4.1.2}) while there are at most two. If any email was sent in the last two minutes, it also leaves out
- * those that wait for a rate limit, and those whose retry is over a minute overdue, as happens in a long queue.
  */
 @NullMarked
 public interface ProblemRepository {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.NullMarked;
  * {@code InMemoryMailOutbox}. The builder returns a {@link JdbcMailOutbox}, which adds the methods for operating the
  * outbox. The {@linkplain dev.bookpost.outbox package overview} has an example.
  *
- * <p>With JTA, a routing data source must lead to the same database inside and outside a transaction.
+ * <p>With JTA, a routing data source must lead to the same database inside and outside a transaction. Otherwise,
+ * methods that use their own connection, such as {@link #status}, throw inside one.
  */
 @NullMarked
 public interface MailOutbox extends AutoCloseable {

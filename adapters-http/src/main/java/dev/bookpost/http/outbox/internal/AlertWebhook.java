@@ -21,7 +21,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Posts alerts to a chat service. The URL is a secret, so no answer or error contains more of it than the host. */
+/**
+ * Posts alerts to a chat service. The URL is a secret, so no answer or error contains more of it than the host.
+ *
+ * <p>The service has 25 seconds to answer. A slower one may show the same alert again for each retry.
+ */
 @NullMarked
 public final class AlertWebhook implements AlertChannel {
     private static final Duration TIME_TO_CONNECT = Duration.ofSeconds(10);

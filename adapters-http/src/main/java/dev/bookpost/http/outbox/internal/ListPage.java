@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The Undelivered tab has the newest 10,000 emails that bounced or were not sent, and up to 10,000 skipped ones.
  *
+ * <p>In the URL, {@code state} is the name of a {@link Tab}, such as {@code DEAD}. The search box takes up to 2,000
+ * characters, and does not search senders or contents.
+ *
  * @param searched the query, whose range of sequence numbers may leave out older and newer emails
  * @param isExact whether an action on all results would be accepted
  * @param next the cursor of the next page, if there is one

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Shows whether emails are being sent, and if not, why.
  *
- * <p>Overview says "Sending normally" only if no email is delayed, none has died or expired in the last 24 hours, and any
- * undelivered emails of that period are routine.
+ * <p>Overview says "Sending normally" only if the fallback is not in use, no email is delayed, none has died or expired
+ * in the last 24 hours, and any undelivered emails of that period are routine.
  *
  * @param acts none when the page only refreshes itself
  */

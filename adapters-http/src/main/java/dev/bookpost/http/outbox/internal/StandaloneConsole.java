@@ -32,7 +32,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The console in someone else's application: one gate before all routes, and its own layout, assets and security headers. */
+/**
+ * The console in someone else's application: one gate before all routes, and its own layout, assets and security headers.
+ *
+ * <p>Its links are relative. Behind a proxy that renames the last segment of its path, it must be opened with a
+ * trailing slash.
+ */
 @NullMarked
 public final class StandaloneConsole {
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Posts to one webhook, and follows no redirect. It uses {@code HTTPS_PROXY} only if it cannot connect without it, because
  * a receiver on the local network may be missing from {@code NO_PROXY}. It then stays with the proxy until that fails.
  *
- * <p>It uses the same proxy settings as the providers, but tries a direct connection before {@code HTTPS_PROXY}.
+ * <p>It uses the same proxy settings as the providers.
  */
 @NullMarked
 public final class WebhookClient implements AutoCloseable {

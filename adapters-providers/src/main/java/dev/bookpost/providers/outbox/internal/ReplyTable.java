@@ -15,7 +15,12 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** Turns a provider's reply into an outcome: first by the provider's own rules, then by the HTTP status. */
+/**
+ * Turns a provider's reply into an outcome: first by the provider's own rules, then by the HTTP status.
+ *
+ * <p>If no rule matches, a redirect, a 404 or a 405 means that the provider is unavailable. So does a 503 that has
+ * the provider's own error or {@code Retry-After}. A 408, a 409 and any other 5xx are treated as a lost reply.
+ */
 @NullMarked
 final class ReplyTable {
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  * Lets staff give away the seat of a no-show once the booking has begun. The no-show stays confirmed and charged, and
  * keeps its unit. In a class for three, the walk-in therefore gets unit 4, and there are four bookings but three people.
  *
- * <p>If the no-show arrives after all, the mark can be changed only while a seat is free.
+ * <p>If the no-show arrives after their seat was given away, the mark can be changed only while another seat is free.
  *
  * <p>Because the no-show keeps its unit, the exclusion constraint and the pass ledger need no exception.
  */

@@ -5,7 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** Collects the first errors of a file, in order, each with its line and column. */
+/**
+ * Collects the first errors of a file, in order, each with its line and column.
+ *
+ * <p>It keeps at most 50.
+ */
 @NullMarked
 public final class LineErrors {
     private static final int MAX_ERRORS = 50;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Builds the call list: changes whose email has not been accepted, and news about near sessions that has no email yet.
  *
- * <p>The list shows up to 100 members, each with up to 60 changes whose email did not reach them. More appear as you
+ * <p>The list shows up to 100 members, each with up to 60 changes whose email did not reach them. More appear as staff
  * mark those as told.
  *
  * <p>An entry is removed when its email is accepted, staff mark it as told, a later change replaces it, or the member

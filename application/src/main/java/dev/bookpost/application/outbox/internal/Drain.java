@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The waits for the store at shutdown. Reading it has no time limit of its own, so they run on another thread.
  *
- * <p>The wait for due emails ends once a failure is four seconds old. It ends at once if the login is refused, no server is
- * configured or sending is paused.
+ * <p>The wait for due emails ends once a failure that stops all emails is four seconds old. It ends at once if sending
+ * is paused, or if all emails are stopped by a lasting cause, such as a refused login or a missing server. It continues
+ * while only some emails or one process fail.
  */
 @NullMarked
 final class Drain {

@@ -23,10 +23,10 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Replaces what was guessed when a class's hours changed with the new times that staff have chosen.
  *
- * <p>A booking that stays keeps all of its held seats, and so does one that you leave for later. For example, seats are
- * held on Wednesday and Thursday, and four of five members move to Wednesday. Thursday then releases four seats, and
- * both days still hold one for the fifth member. A booking at an old time also takes a seat in every session that it
- * overlaps.
+ * <p>A booking that stays keeps all of its held seats, and so does one that staff leave for later. For example, seats
+ * are held on Wednesday and Thursday, and four of five members move to Wednesday. Thursday then releases four seats,
+ * and both days still hold one for the fifth member. A booking at an old time also takes a seat in every session that
+ * it overlaps.
  */
 @NullMarked
 record MoveDecision(

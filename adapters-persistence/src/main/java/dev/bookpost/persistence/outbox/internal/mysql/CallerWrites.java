@@ -35,8 +35,12 @@ import org.jspecify.annotations.Nullable;
  * snapshot, and locking a row that does not exist blocks other inserts. Nothing is retried, because a deadlock has rolled
  * back the application's work too.
  *
- * <p>If the snapshot shows an email in flight, a withdrawal checks on a second connection, and returns false if the pool has
- * none within three seconds. Operators' actions, bounces and events wait for a transaction that has withdrawn their email.
+ * <p>If a REPEATABLE READ snapshot shows an email in flight, a withdrawal checks on a second connection, and returns
+ * false if the pool has none within three seconds. Operators' actions, bounces and events wait for a transaction that
+ * has withdrawn their email.
+ *
+ * <p>Under REPEATABLE READ, withdrawing an email that no longer exists can lock a gap, which delays other enqueues. So
+ * can enqueueing a copy of a message whose other copies were sent during the transaction.
  */
 @NullMarked
 record CallerWrites(DSLContext db, @Nullable String subject) {

@@ -22,6 +22,10 @@ import org.slf4j.LoggerFactory;
  * Decides when a process checks for alerts: within seconds after news, and then until things are calm. An idle outbox is
  * checked only rarely, for what other processes have done. Without a channel, alerts are logged, and only trouble counts as
  * news, so that a healthy outbox does not pay for them.
+ *
+ * <p>An idle process with a channel checks every ten minutes, or at each poll if that is rarer. At shutdown, a slow
+ * database or channel can hold up the last checks by 15 seconds in all. A process that crashes just after posting an
+ * alert can cause that alert to be repeated.
  */
 @NullMarked
 public final class AlertChecks implements AutoCloseable {

@@ -32,6 +32,8 @@ import org.jspecify.annotations.NullMarked;
  * <p>A report leaves out dead emails that someone has already resent or discarded, and counts up to 10,000 of each kind. It
  * looks for expired, skipped and late emails among the last 100,000 that finished, and for bounces among the last 100,000
  * bounces and complaints.
+ *
+ * <p>The very first report looks back 15 minutes.
  */
 @NullMarked
 final class ProblemReports {

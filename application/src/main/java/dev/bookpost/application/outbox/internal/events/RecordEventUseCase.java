@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The email ends at once, under its row's lock, so that claims and settling need no lookup and dead emails no sweep.
  *
- * <p>An event cannot stop a retry that a process has already claimed. If an operator has resent the email since the event
- * happened, the event is recorded and the email stays queued.
+ * <p>An event cannot stop a retry that a process has already claimed. If an operator has requeued the email since the
+ * event happened, the event is recorded and the email stays queued.
  *
  * <p>An event without a tracking code is matched by the provider's message id. Bookpost learns that id from the provider's
  * reply, so this does not work for an email whose reply was lost. Over SMTP, it works only with Amazon SES.

@@ -17,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>A limiter shared by all processes would add a contended row to every claim, and each of them sees the provider's
  * rejections anyway.
+ *
+ * <p>When the server reports too many connections, the process uses one fewer. It then tries one more every ten
+ * seconds.
  */
 @NullMarked
 public final class Pacer {

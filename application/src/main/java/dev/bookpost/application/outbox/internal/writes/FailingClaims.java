@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  * Finds out whether claims fail because of the database or because of a row. After a failure, emails are claimed one at
  * a time, and one that fails is passed over. Its row is at fault if it fails again after another has been claimed.
  *
- * <p>So on an idle system, such a row looks like an outage until another email is enqueued.
+ * <p>On an idle system, such a row therefore looks like an outage until another email is enqueued, unless its error is
+ * typical of a single row. An email whose row is at fault can become dead if its claim still fails after 30 seconds.
  */
 @NullMarked
 public final class FailingClaims {

@@ -13,7 +13,13 @@ import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** Decides which marked emails are reported as delayed, for every store. */
+/**
+ * Decides which marked emails are reported as delayed, for every store.
+ *
+ * <p>The count stops at 10,001. It leaves out greylisted emails for an hour, and those to an unknown domain
+ * ({@code 4.1.2}) while there are at most two. If any email was sent in the last two minutes, it also leaves out those
+ * that wait for a rate limit, and those whose retry is over a minute overdue, as happens in a long queue.
+ */
 @NullMarked
 public final class DelayRule {
     public static final String GREYLISTING = "GREYLISTING";

@@ -13,7 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** Reads what a provider's reply says. For the codes and statuses of SMTP, see RFC 5321 and RFC 3463. */
+/**
+ * Reads what a provider's reply says. For the codes and statuses of SMTP, see RFC 5321 and RFC 3463.
+ *
+ * <p>The statuses 5.1.1, 5.1.2, 5.1.6 and 5.1.10 mean that the address does not exist. The statuses 5.1.3, 5.2.3, 5.3.4
+ * and 5.6.x mean that the address or message is invalid, and so does a 552 about the size. A server blames itself with
+ * a 421, a 451 without a status, 4.3.x or 4.5.x. The status 4.4.x does so too, except at RCPT.
+ */
 @NullMarked
 public final class ReplyStatus {
 

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Limits the emails to one address in any 24 hours, by when they were due. So a backlog of three days with 50 emails each
  * is within a limit of 100, even if it is sent in a minute.
  *
- * <p>Each email counts once, even with retries, until it is discarded, withdrawn or expired. A resent email is exempt.
- * Counting starts when the limit is set, and the counts are stored for seven days.
+ * <p>Each email counts once, even with retries, until it is discarded, withdrawn or expired. A requeued email is
+ * exempt. Counting starts when the limit is set, and the counts are stored for seven days.
  *
  * @param max null if there is no limit
  * @param unlimited the addresses that have no limit and cause no alert, or null for none

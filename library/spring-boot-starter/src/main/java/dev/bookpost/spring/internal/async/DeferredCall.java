@@ -16,6 +16,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  *
  * <p>If the executor rejects it, the call runs on the committing thread, which still holds its connection, and any exception
  * is only logged. An executor with a discard policy loses it silently.
+ *
+ * <p>A {@code TaskDecorator} copies the caller's locale, tenant or user as they are at the commit, not at the call.
  */
 @NullMarked
 final class DeferredCall implements TransactionSynchronization {

@@ -32,7 +32,12 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Finds the application's mail sender whose settings the outbox takes over, and makes that sender enqueue. */
+/**
+ * Finds the application's mail sender whose settings the outbox takes over, and makes that sender enqueue.
+ *
+ * <p>If neither {@code mail-sender} nor {@code mail-sender-bean} is set, and a bean names another server than
+ * {@code spring.mail.host}, the outbox uses {@code spring.mail.host}.
+ */
 @NullMarked
 public final class MailSenders implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
 

@@ -22,7 +22,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.util.StringUtils;
 
-/** Reads the settings of a {@link JavaMailSenderImpl} as Jakarta Mail would. */
+/**
+ * Reads the settings of a {@link JavaMailSenderImpl} as Jakarta Mail would.
+ *
+ * <p>Startup fails if the sender sets a proxy, a custom socket factory class, a host name verifier, cipher
+ * suites, or only {@code TLSv1.3}.
+ */
 @NullMarked
 final class SenderSettings {
 
