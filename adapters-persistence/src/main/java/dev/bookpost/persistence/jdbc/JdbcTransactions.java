@@ -101,7 +101,7 @@ public final class JdbcTransactions {
                     TransactionConnection provider = new TransactionConnection(connection);
                     Configuration configuration = POSTGRES.derive(provider).set(new TransactionSettings(settings));
                     R result = work.apply(configuration.dsl());
-                    provider.sendWaiting();
+                    provider.sendDeferred();
                     transaction.commit();
                     return result;
                 }

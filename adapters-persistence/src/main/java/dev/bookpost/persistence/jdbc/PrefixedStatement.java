@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 /** Hides the results of the commands that were put in front of a statement. */
 @SuppressWarnings("deprecation") // The superclass implements deprecated JDBC methods.
 @NullMarked
-final class PrefixedStatement extends DefaultPreparedStatement {
+class PrefixedStatement extends DefaultPreparedStatement {
 
     private final int hiddenResults;
 

@@ -203,24 +203,24 @@ public final class SqlTemplate {
         }
     }
 
-    /** Runs the calls after the statement that waits in their transaction, if there is one. */
+    /** Runs the calls after their transaction's deferred statement, if there is one. */
     private static <T> T run(String sql, List<Call> calls, Execution<T> execution) {
-        Call waiting = TransactionConnection.of(calls.getFirst().db)
-                .flatMap(TransactionConnection::takeWaiting)
+        Call deferred = TransactionConnection.of(calls.getFirst().db)
+                .flatMap(TransactionConnection::takeDeferred)
                 .orElse(null);
-        if (waiting == null) {
+        if (deferred == null) {
             return send(sql, calls, execution);
         }
         AtomicBoolean isBound = new AtomicBoolean();
         try {
-            List<Call> all = Stream.concat(Stream.of(waiting), calls.stream()).toList();
-            return send(waiting.current.sql() + "; " + sql, all, statement -> {
+            List<Call> all = Stream.concat(Stream.of(deferred), calls.stream()).toList();
+            return send(deferred.current.sql() + "; " + sql, all, statement -> {
                 isBound.set(true);
                 return execution.run(new PrefixedStatement(statement, 1));
             });
         } finally {
             if (!isBound.get()) { // Nothing has reached the server, so the transaction can still commit.
-                waiting.sendWithNext();
+                deferred.sendWithNext();
             }
         }
     }

@@ -8,14 +8,15 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection of one transaction, with at most one statement that waits to be sent. See {@link SqlTemplate.Call#sendWithNext}.
- * Every later statement needs this connection, so none can overtake the one that waits.
+ * The connection of one transaction, with at most one deferred statement. See {@link SqlTemplate.Call#sendWithNext}.
+ * Every later statement must acquire the connection, so none can overtake the deferred one.
  */
 @NullMarked
 final class TransactionConnection implements ConnectionProvider {
 
     private final Connection connection;
-    private SqlTemplate.@Nullable Call waiting;
+    private SqlTemplate.@Nullable Call deferred;
+    private int holders;
 
     TransactionConnection(Connection connection) {
         this.connection = connection;
@@ -29,29 +30,33 @@ final class TransactionConnection implements ConnectionProvider {
     }
 
     void defer(SqlTemplate.Call statement) {
-        sendWaiting();
-        waiting = statement;
+        sendDeferred();
+        deferred = statement;
+        if (holders > 0) { // A caller that has the connection can use it without acquiring it again.
+            sendDeferred();
+        }
     }
 
     /** The caller must send the statement before its own. */
-    Optional<SqlTemplate.Call> takeWaiting() {
-        Optional<SqlTemplate.Call> taken = Optional.ofNullable(waiting);
-        waiting = null;
+    Optional<SqlTemplate.Call> takeDeferred() {
+        Optional<SqlTemplate.Call> taken = Optional.ofNullable(deferred);
+        deferred = null;
         return taken;
     }
 
-    void sendWaiting() {
-        takeWaiting().ifPresent(SqlTemplate.Call::sendAlone);
+    void sendDeferred() {
+        takeDeferred().ifPresent(SqlTemplate.Call::sendAlone);
     }
 
     @Override
     public Connection acquire() {
-        sendWaiting();
+        sendDeferred();
+        holders++;
         return connection;
     }
 
     @Override
     public void release(Connection released) {
-        // It stays open until the transaction ends.
+        holders--;
     }
 }

@@ -29,9 +29,15 @@ final class TransactionSettings implements ExecuteListener {
     static PreparedStatement prepare(DSLContext db, Connection connection, String sql) throws SQLException {
         for (ExecuteListenerProvider provider : db.configuration().executeListenerProviders()) {
             if (provider.provide() instanceof TransactionSettings settings && !settings.sent) {
-                settings.sent = true;
+
                 String prefixed = String.join("; ", settings.commands) + "; " + sql;
-                return new PrefixedStatement(connection.prepareStatement(prefixed), settings.commands.size());
+                return new PrefixedStatement(connection.prepareStatement(prefixed), settings.commands.size()) {
+                    @Override
+                    public boolean execute() throws SQLException {
+                        settings.sent = true; // not earlier, because binding can fail
+                        return super.execute();
+                    }
+                };
             }
         }
         return connection.prepareStatement(sql);

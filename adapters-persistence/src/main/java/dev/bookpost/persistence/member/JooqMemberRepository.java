@@ -214,10 +214,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
     @Override
     public Token issue(Member member, Purpose purpose, String about, Instant now) {
         Token token = Token.of(purpose, now);
-        INSERT_TOKEN.on(db)
-                .bind(new MemberTokenRecord(
-                        Token.digest(token.text()), member.id(), purpose.name(), about, null, token.expiresAt()))
-                .sendWithNext();
+        insertOf(token, member, purpose, about).execute();
         if (purpose != Purpose.UNSUBSCRIBE) { // of which each reminder has one
             db.deleteFrom(MEMBER_TOKEN)
                     .where(MEMBER_TOKEN.DIGEST.in(select(MEMBER_TOKEN.DIGEST)
@@ -229,6 +226,19 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
                     .execute();
         }
         return token;
+    }
+
+    @Internal
+    @Override
+    public Token issueUnsubscribe(Member member, Instant now) {
+        Token token = Token.of(Purpose.UNSUBSCRIBE, now);
+        insertOf(token, member, Purpose.UNSUBSCRIBE, null).sendWithNext();
+        return token;
+    }
+
+    private SqlTemplate.Call insertOf(Token token, Member member, Purpose purpose, String about) {
+        return INSERT_TOKEN.on(db).bind(new MemberTokenRecord(
+                Token.digest(token.text()), member.id(), purpose.name(), about, null, token.expiresAt()));
     }
 
     @Override

@@ -88,6 +88,7 @@ class SqlTemplateTest {
                 db -> touchNotes.on(db).execute(),
                 db -> db.fetchCount(NOTES),
                 db -> db.batch("update notes set text = text").execute()[0],
+                db -> db.batch("update notes set text = ?").bind("second").execute()[0],
                 db -> db.transactionResult(nested -> nested.dsl().fetchCount(NOTES)),
                 db -> db.connectionResult(connection -> DSL.using(connection).fetchCount(NOTES)));
 
@@ -95,7 +96,7 @@ class SqlTemplateTest {
                 .map(counter -> transactions.call(db -> counter.apply(addNoteLater(db, "first"))))
                 .toList();
 
-        assertThat(counts).containsExactly(1, 2, 3, 4, 5, 6);
+        assertThat(counts).containsExactly(1, 2, 3, 4, 5, 6, 7);
     }
 
     @Test
@@ -115,8 +116,12 @@ class SqlTemplateTest {
 
     @Test
     void a_deferred_statement_outlasts_a_call_that_could_not_be_sent() {
-        transactions.call(db -> assertThatThrownBy(ECHO.on(addNoteLater(db, "first"))::execute)
-                .hasMessage("Parameter text is not bound"));
+        Object timeout = transactions.call(db -> {
+            assertThatThrownBy(ECHO.on(addNoteLater(db, "first"))::execute).hasMessage("Parameter text is not bound");
+            return db.fetchValue("show lock_timeout");
+        });
+
+        assertThat(timeout).isEqualTo("10s");
 
         assertThat(notes()).containsExactly("first");
     }
@@ -130,6 +135,16 @@ class SqlTemplateTest {
                 .hasMessage("refused");
 
         assertThat(notes()).isEmpty();
+    }
+
+    @Test
+    void nothing_is_deferred_while_a_caller_holds_the_connection() {
+        int count = transactions.call(db -> db.connectionResult(connection -> {
+            addNoteLater(db, "first");
+            return DSL.using(connection).fetchCount(NOTES);
+        }));
+
+        assertThat(count).isOne();
     }
 
     @Test

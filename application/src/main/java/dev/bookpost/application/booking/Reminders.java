@@ -11,7 +11,6 @@ import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Token;
-import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.NewMail;
 import java.time.Clock;
@@ -113,7 +112,7 @@ public record Reminders(Clock clock) implements BookingListener {
     }
 
     private void enqueue(BookingFacts facts, Booking booking, Resource resource, Member member) {
-        Token unsubscribe = facts.tx().members().issue(member, Purpose.UNSUBSCRIBE, null, clock.instant());
+        Token unsubscribe = facts.tx().members().issueUnsubscribe(member, clock.instant());
         NewMail reminder = BookingMails.reminder(booking, resource, member, unsubscribe);
         new BookingEmails(facts).sendReminder(reminder, facts.policy(booking, resource));
     }

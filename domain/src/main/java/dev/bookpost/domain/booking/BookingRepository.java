@@ -137,7 +137,10 @@ public interface BookingRepository {
         return occupancy(resource, span);
     }
 
-    /** Locks the id of a booking that may not exist yet, until the transaction ends. Returns false if this store cannot. */
+    /**
+     * Locks the id of a booking that may not exist yet, from the transaction's next statement until its end. Returns false
+     * if this store cannot.
+     */
     @Internal
     default boolean lockIdIfSupported(UUID id) {
         return false;

@@ -103,6 +103,12 @@ public interface MemberRepository {
      */
     Token issue(Member member, Purpose purpose, String about, Instant now);
 
+    /** Issues the token of an unsubscribe link. A failure to store it may be thrown by a later call in the transaction. */
+    @Internal
+    default Token issueUnsubscribe(Member member, Instant now) {
+        return issue(member, Purpose.UNSUBSCRIBE, null, now);
+    }
+
     /**
      * Where a member is signed in.
      *
