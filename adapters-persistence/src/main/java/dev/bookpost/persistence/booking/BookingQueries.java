@@ -100,7 +100,7 @@ final class BookingQueries {
                 .and(BOOKING.FREE_AGAIN_AT.gt(DSL.select(FROM)));
     }
 
-    /** Takes three parameters for any number of times. */
+    /** Matches bookings at exactly these times, of which there must be one or more. The range of starts lets every plan use an index. */
     static Condition isAtAny(Map<UUID, List<Slot>> timesByResource) {
         List<UUID> ids = new ArrayList<>();
         List<Slot> times = new ArrayList<>();
@@ -108,12 +108,15 @@ final class BookingQueries {
             ids.addAll(Collections.nCopies(own.size(), id));
             times.addAll(own);
         });
-        return DSL.condition(
-                "{0} in (select * from unnest({1}, {2}, {3}))",
-                DSL.row(BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.ENDS_AT),
-                DSL.val(ids.toArray(UUID[]::new)),
-                DSL.val(times.stream().map(Slot::start).toArray(Instant[]::new)),
-                DSL.val(times.stream().map(Slot::end).toArray(Instant[]::new)));
+        List<Instant> starts = times.stream().map(Slot::start).toList();
+        return BOOKING.STARTS_AT
+                .between(Collections.min(starts), Collections.max(starts))
+                .and(
+                        "{0} in (select * from unnest({1}, {2}, {3}))",
+                        DSL.row(BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.ENDS_AT),
+                        DSL.val(ids.toArray(UUID[]::new)),
+                        DSL.val(starts.toArray(Instant[]::new)),
+                        DSL.val(times.stream().map(Slot::end).toArray(Instant[]::new)));
     }
 
     private static Field<Object> range(Field<Instant> start, Field<Instant> end) {

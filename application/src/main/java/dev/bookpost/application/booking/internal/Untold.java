@@ -103,9 +103,10 @@ public record Untold(Transaction tx, Instant now) {
         Map<UUID, Known> records = bookings.isEmpty() ? Map.of() : notices.known(List.copyOf(bookings.keySet()));
         Function<UUID, Resource> resources =
                 tx.resources().lookupOf(bookings.keySet().stream().map(Booking::resourceId));
-        Set<UUID> awaitingCall = notices.awaitingCall(records.entrySet().stream()
-                .filter(entry -> entry.getValue().calledOff())
-                .map(Map.Entry::getKey)
+        Set<UUID> awaitingCall = notices.awaitingCall(bookings.keySet().stream()
+                .filter(booking -> requireNonNull(records.get(booking.id())).calledOff())
+                .filter(booking -> !resources.apply(booking.resourceId()).isCalledOff(booking.slot()))
+                .map(Booking::id)
                 .toList());
         List<News> found = new ArrayList<>();
         bookings.forEach((booking, member) -> {

@@ -35,7 +35,7 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
     private static final int CANCELLED_PER_TRANSACTION = 100;
 
     /** A long closure can have more bookings than fit in memory. */
-    private static final int READ_AT_ONCE = 1_000;
+    private static final int BOOKINGS_PER_QUERY = 1_000;
 
     public int count(Member reader, @Nullable UUID resourceId, @Nullable Slot period) {
         Access.toRead(reader);
@@ -95,23 +95,23 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
                 : new Filter(null, resourceId, null, period.start(), period.end());
         Map<UUID, Map<Slot, Integer>> booked = tx.bookings().countLiveByResource(filter);
         List<UUID> found = new ArrayList<>();
-        Map<UUID, List<Slot>> unread = new HashMap<>();
-        int unreadBookings = 0;
+        Map<UUID, List<Slot>> batch = new HashMap<>();
+        int bookingsInBatch = 0;
         for (Resource resource : resourceId == null
                 ? tx.resources().all()
                 : List.of(tx.resources().get(resourceId))) {
             Map<Slot, Integer> counts = booked.getOrDefault(resource.id(), Map.of());
             for (Slot slot : calledOff(resource, counts.keySet())) {
-                unread.computeIfAbsent(resource.id(), id -> new ArrayList<>()).add(slot);
-                unreadBookings += counts.getOrDefault(slot, 0);
-                if (unreadBookings >= READ_AT_ONCE) {
-                    found.addAll(cancellableAt(tx, unread));
-                    unread.clear();
-                    unreadBookings = 0;
+                batch.computeIfAbsent(resource.id(), id -> new ArrayList<>()).add(slot);
+                bookingsInBatch += counts.getOrDefault(slot, 0);
+                if (bookingsInBatch >= BOOKINGS_PER_QUERY) {
+                    found.addAll(cancellableAt(tx, batch));
+                    batch.clear();
+                    bookingsInBatch = 0;
                 }
             }
         }
-        found.addAll(cancellableAt(tx, unread));
+        found.addAll(cancellableAt(tx, batch));
         return found;
     }
 
@@ -125,6 +125,8 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
     private List<UUID> cancellableAt(Transaction tx, Map<UUID, List<Slot>> times) {
         return tx.bookings().liveAtAny(times).keySet().stream()
                 .filter(this::isCancellable)
+                .sorted(Comparator.comparing(
+                        Booking::resourceId)) // so that a transaction cancels whole classes, and locks few
                 .map(Booking::id)
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
@@ -13,10 +14,12 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -43,27 +46,39 @@ public record TeacherTimes(Transactions transactions, Clock clock) {
         return transactions.call(tx -> {
             SharedSchedule schedule = tx.bookings().sharedSchedule(day);
             String teacher = schedule.teacherAt(cancelled, session.start());
-            List<OpenTime> found = new ArrayList<>();
+            Map<UUID, Map<Slot, Integer>> booked = countUpcoming(tx, day);
+            Map<Resource, List<Slot>> periods = new LinkedHashMap<>();
             for (Resource resource : tx.resources().all()) {
                 if (!resource.requirements().teacher().isEmpty()) {
                     Predicate<Slot> teaches =
                             slot -> schedule.teacherAt(resource, slot.start()).equalsIgnoreCase(teacher);
-                    Set<Slot> booked = tx.bookings()
-                            .countLiveByTime(upcoming(resource, day))
-                            .keySet();
-                    for (Slot period : lessons(resource, date, booked, teaches).periods(resource, session)) {
-                        int bookings = tx.bookings().countLive(upcoming(resource, period));
-                        boolean sameTime = period.overlaps(session)
-                                && (resource.isClass()
-                                        || period.intersection(session).equals(period));
-                        found.add(new OpenTime(resource, period, bookings, sameTime));
-                    }
+                    Set<Slot> times =
+                            booked.getOrDefault(resource.id(), Map.of()).keySet();
+                    periods.put(
+                            resource, lessons(resource, date, times, teaches).periods(resource, session));
                 }
             }
+            // A late lesson can reach into the bookings of the next day.
+            Slot span = periods.values().stream().flatMap(List::stream).reduce(day, TeacherTimes::enclosing);
+            Map<UUID, Map<Slot, Integer>> counts = span.equals(day) ? booked : countUpcoming(tx, span);
+            List<OpenTime> found = new ArrayList<>();
+            periods.forEach(
+                    (resource, own) -> own.forEach(period -> found.add(openTime(resource, period, session, counts))));
             found.sort(Comparator.comparing((OpenTime time) -> !time.sameTime())
                     .thenComparing(time -> time.period().start()));
             return found;
         });
+    }
+
+    private static OpenTime openTime(
+            Resource resource, Slot period, Slot session, Map<UUID, Map<Slot, Integer>> counts) {
+        int bookings = counts.getOrDefault(resource.id(), Map.of()).entrySet().stream()
+                .filter(time -> time.getKey().overlaps(period))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+        boolean sameTime = period.overlaps(session)
+                && (resource.isClass() || period.intersection(session).equals(period));
+        return new OpenTime(resource, period, bookings, sameTime);
     }
 
     private Lessons lessons(Resource resource, LocalDate date, Set<Slot> booked, Predicate<Slot> teaches) {
@@ -105,7 +120,7 @@ public record TeacherTimes(Transactions transactions, Clock clock) {
                 runs.merge(
                         handover,
                         new Slot(slot.start(), Collections.min(List.of(slot.end(), handover))),
-                        (run, next) -> new Slot(run.start(), Collections.max(List.of(run.end(), next.end()))));
+                        TeacherTimes::enclosing);
             }
             Stream<Slot> duringClass = runs.values().stream()
                     .filter(session::overlaps)
@@ -115,8 +130,14 @@ public record TeacherTimes(Transactions transactions, Clock clock) {
         }
     }
 
-    private Filter upcoming(Resource resource, Slot period) {
-        return new Filter(
-                null, resource.id(), null, Collections.max(List.of(period.start(), clock.instant())), period.end());
+    private Map<UUID, Map<Slot, Integer>> countUpcoming(Transaction tx, Slot period) {
+        Instant from = Collections.max(List.of(period.start(), clock.instant()));
+        return tx.bookings().countLiveByResource(new Filter(null, null, null, from, period.end()));
+    }
+
+    private static Slot enclosing(Slot first, Slot second) {
+        return new Slot(
+                Collections.min(List.of(first.start(), second.start())),
+                Collections.max(List.of(first.end(), second.end())));
     }
 }

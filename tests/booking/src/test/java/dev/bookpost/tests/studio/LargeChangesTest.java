@@ -6,6 +6,7 @@ import com.sun.management.ThreadMXBean;
 import dev.bookpost.application.booking.StudioForm;
 import dev.bookpost.application.notice.internal.Calls;
 import dev.bookpost.application.timetable.internal.Announcements;
+import dev.bookpost.application.timetable.internal.ClosedBookings;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.domain.member.Member;
@@ -88,6 +89,16 @@ class LargeChangesTest {
                         .hasSize(20)
                         .allMatch(
                                 call -> call.changes().getFirst().slot().start().equals(TestStudio.at(33))));
+
+        studio.operator
+                .client()
+                .send("PATCH", "/api/studio", "{'closures': [{'from': '2027-03-10T00:00', 'to': '2027-03-20T00:00'}]}")
+                .expect(200);
+        ClosedBookings closed = new ClosedBookings(
+                studio.transactions, studio.useCases.approvals().lifecycle(), clock);
+        measure(
+                "ten closed days",
+                () -> assertThat(closed.count(owner, null, null)).isEqualTo(2_800));
         softly.assertAll();
     }
 

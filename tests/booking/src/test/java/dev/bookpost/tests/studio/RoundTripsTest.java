@@ -151,6 +151,21 @@ class RoundTripsTest {
         });
     }
 
+    @Test
+    void a_cancelled_class_whose_teacher_has_more_classes_takes_no_more() {
+        STUDIO.operator
+                .client()
+                .send(
+                        "PATCH",
+                        "/api/resources/" + yoga,
+                        "{'closures': [{'from': '2027-03-05T00:00', 'to': '2027-03-05T01:00'}]}")
+                .expect(200);
+        String path = "/studio/bookings?resource=" + yoga + "&from=" + TestStudio.at(FRIDAY) + "&to="
+                + TestStudio.at(FRIDAY + 1);
+
+        assertNoGrowth(STUDIO.operator, path, number -> book(ann, addClass(FRIDAY + number), FRIDAY + number));
+    }
+
     private static void assertNoGrowth(Person reader, String path, IntConsumer addClass) {
         Runnable visit = () -> assertThat(reader.client().get(path).status()).isEqualTo(200);
         addClass.accept(1);
