@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  * How a provider behaved when it was last used. If several processes send, it shows the worst state that any of them
  * reports.
  *
+ * <p>A process learns that the primary has recovered only by sending an email. If it has used the fallback during an
+ * outage and is then idle, it shows the fallback as active until its next email. The fallback's state is
+ * {@link RelayState#UNKNOWN} unless it was used during the primary's current outage or in the last 15 minutes.
+ *
  * @param name {@code smtp}, {@code ses}, {@code resend}, {@code postmark}, {@code capture}, or {@code custom} for your
  *     own gateway. A fallback with the primary's name ends in {@code -fallback}
  * @param fallback whether it is the fallback, not the primary

@@ -17,7 +17,12 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
-/** Serves the console, if it is enabled. Otherwise none of the console's classes are loaded. */
+/**
+ * Serves the console, if it is enabled. Otherwise none of the console's classes are loaded.
+ *
+ * <p>A test or job that runs without a web server, or with the test kit's outbox, logs a warning and has no console.
+ * If the Servlet API is not on the class path, startup fails instead.
+ */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnSwitch(Switch.CONSOLE)
 @NullMarked

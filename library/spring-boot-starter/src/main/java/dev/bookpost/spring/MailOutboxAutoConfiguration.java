@@ -64,6 +64,10 @@ import org.springframework.transaction.TransactionExecutionListener;
  *
  * <p>Spring Boot applies it by itself. Configure it with the {@code bookpost.outbox} and {@code spring.mail} properties
  * or a {@link MailOutboxCustomizer}, and turn it off with {@code bookpost.outbox.enabled=false}.
+ *
+ * <p>With {@code bookpost.outbox.migrate=false}, the outbox lets the application start while the database is
+ * unavailable. Add {@code bookpost.outbox.dispatch=false} for a run that has no database, such as one that builds a
+ * class data sharing (CDS) archive.
  */
 @AutoConfiguration(
         afterName = {

@@ -8,7 +8,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** Builds the JSON that a chat service expects. The service is recognised by its webhook's URL. */
+/**
+ * Builds the JSON that a chat service expects. The service is recognised by its webhook's URL.
+ *
+ * <p>Discord gets the alert in the field {@code content}, with mentions turned off. Teams gets an Adaptive Card.
+ * Every other service, including Slack, Google Chat and Telegram, gets the alert in the field {@code text}.
+ */
 @NullMarked
 final class AlertBodies {
     private static final JsonMapper JSON = new JsonMapper();

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Says what retrying or discarding many emails will do, before it is done.
  *
+ * <p>A confirmed action continues even if a proxy ends the request before the action has finished.
+ *
  * @param fields select the same emails again when the visitor confirms
  * @param isRepeated whether the visitor has just confirmed a count that was too low
  */

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks whether to resend the undelivered emails that a search finds, and afterwards says what was done.
  *
+ * <p>A confirmed action continues even if a proxy ends the request before the action has finished.
+ *
  * @param upTo the sequence number of the newest of them, or null if there is nothing to confirm
  * @param hasSuppressed whether some are skipped until their addresses are unblocked
  */

@@ -18,6 +18,9 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 /**
  * The PostgreSQL server that the tests use. It stops when the JVM exits, unless it was given as a URL.
  *
+ * <p>Code generation, and tests that crash or restart PostgreSQL, start their own server regardless of the property
+ * {@code test.database}.
+ *
  * @param url connects as a superuser
  */
 public record DatabaseServer(Kind kind, String url) {
