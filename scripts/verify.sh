@@ -1,7 +1,7 @@
 # Part of the launcher: the test and verify commands.
 
 # The parts of verify --full. "standard" is plain verify, and each other part runs the tests that have its name as a tag.
-all_parts=(standard simulation chaos crashes providers duplicates servers databases mysql load backlogs limits members studio spring setups packages)
+all_parts=(standard simulation chaos crashes resend providers duplicates servers databases mysql load backlogs limits members studio spring setups packages)
 logs=$work/logs
 
 # The test command. It is plain "mvn test", with a summary.
@@ -125,7 +125,7 @@ require_test_tools() {
   [ "$goal" = test ] || has_test_server mariadb "${options[@]}" || require mariadbd
   for part in "${parts[@]:-}"; do
     case $part in
-      crashes | limits | mysql | spring)
+      crashes | resend | limits | mysql | spring)
         has_test_server mysql "${options[@]}" ||
           fail "The part $part needs MySQL. Start Docker, or add -Dtest.mysql= with a JDBC URL or the path of mysqld."
         ;;

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two processes with small heaps resend more emails than the console can list, and one of them is killed. */
 @Tag("full")
-@Tag("crashes")
+@Tag("resend")
 class LargeResendTest {
     private static final int EMAILS = 25_000;
     private static final Duration LONGEST = Duration.ofMinutes(20);
