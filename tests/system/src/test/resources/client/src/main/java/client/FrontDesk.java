@@ -76,6 +76,6 @@ public final class FrontDesk {
 
     private static List<Slot> slots(StudioApi studio, UUID resource) throws ApiException {
         String from = OffsetDateTime.now().plusDays(2).toLocalDate().toString();
-        return studio.listSlots(resource.toString(), from, null, null).getItems();
+        return studio.listSlots(resource.toString(), from, null, null, null).getItems();
     }
 }
