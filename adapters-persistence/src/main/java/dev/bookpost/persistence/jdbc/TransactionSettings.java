@@ -29,7 +29,6 @@ final class TransactionSettings implements ExecuteListener {
     static PreparedStatement prepare(DSLContext db, Connection connection, String sql) throws SQLException {
         for (ExecuteListenerProvider provider : db.configuration().executeListenerProviders()) {
             if (provider.provide() instanceof TransactionSettings settings && !settings.sent) {
-
                 String prefixed = String.join("; ", settings.commands) + "; " + sql;
                 return new PrefixedStatement(connection.prepareStatement(prefixed), settings.commands.size()) {
                     @Override

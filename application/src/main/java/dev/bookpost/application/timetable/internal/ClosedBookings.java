@@ -122,11 +122,11 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
                 .toList();
     }
 
+    /** Keeps the bookings of a resource together, so that each transaction that cancels them locks few resources. */
     private List<UUID> cancellableAt(Transaction tx, Map<UUID, List<Slot>> times) {
         return tx.bookings().liveAtAny(times).keySet().stream()
                 .filter(this::isCancellable)
-                .sorted(Comparator.comparing(
-                        Booking::resourceId)) // so that a transaction cancels whole classes, and locks few
+                .sorted(Comparator.comparing(Booking::resourceId))
                 .map(Booking::id)
                 .toList();
     }
