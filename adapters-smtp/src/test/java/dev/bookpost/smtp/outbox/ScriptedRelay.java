@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.bookpost.smtp.outbox.Relay.Security;
+import dev.bookpost.tests.ServerSockets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -96,7 +97,7 @@ final class ScriptedRelay implements AutoCloseable {
     private void accept() {
         try {
             while (true) {
-                Socket client = server.accept();
+                Socket client = ServerSockets.acceptWhileOpen(server);
                 open.add(client);
                 Thread.ofVirtual().start(new Conversation(client, connections.incrementAndGet()));
             }

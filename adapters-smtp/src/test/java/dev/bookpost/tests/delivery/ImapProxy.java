@@ -2,6 +2,7 @@ package dev.bookpost.tests.delivery;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.bookpost.tests.ServerSockets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -39,7 +40,7 @@ final class ImapProxy implements AutoCloseable {
     }
 
     private void serveOne(int serverPort) {
-        try (Socket client = listener.accept();
+        try (Socket client = ServerSockets.acceptWhileOpen(listener);
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
             client.setTcpNoDelay(true);
             Thread.startVirtualThread(() -> copy(server, client));

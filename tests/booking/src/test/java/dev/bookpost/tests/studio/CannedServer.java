@@ -2,6 +2,7 @@ package dev.bookpost.tests.studio;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.bookpost.tests.ServerSockets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -38,7 +39,7 @@ final class CannedServer implements AutoCloseable {
         this.tunnel = tunnel;
         Thread.ofPlatform().daemon().start(() -> {
             while (!server.isClosed()) {
-                try (Socket client = server.accept()) {
+                try (Socket client = ServerSockets.acceptWhileOpen(server)) {
                     answer(client);
                 } catch (IOException | UncheckedIOException closed) { // either side has finished
                 }

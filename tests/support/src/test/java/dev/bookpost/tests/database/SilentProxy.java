@@ -1,5 +1,6 @@
 package dev.bookpost.tests.database;
 
+import dev.bookpost.tests.ServerSockets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -44,7 +45,7 @@ public final class SilentProxy implements AutoCloseable {
     private void accept() {
         while (!server.isClosed()) {
             try {
-                Socket client = server.accept();
+                Socket client = ServerSockets.acceptWhileOpen(server);
                 sockets.add(client);
                 Socket database = new Socket(target.getHost(), target.getPort());
                 sockets.add(database);

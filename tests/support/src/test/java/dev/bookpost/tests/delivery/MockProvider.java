@@ -3,6 +3,7 @@ package dev.bookpost.tests.delivery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.tests.ServerSockets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -99,7 +100,7 @@ public final class MockProvider implements AutoCloseable {
     private void accept() {
         try {
             while (true) {
-                Socket client = server.accept();
+                Socket client = ServerSockets.acceptWhileOpen(server);
                 open.add(client);
                 threads.execute(() -> serve(client));
             }

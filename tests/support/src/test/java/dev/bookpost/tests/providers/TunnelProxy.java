@@ -2,6 +2,7 @@ package dev.bookpost.tests.providers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.bookpost.tests.ServerSockets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -35,7 +36,7 @@ public final class TunnelProxy implements AutoCloseable {
         Thread.ofPlatform().daemon().start(() -> {
             try {
                 while (true) {
-                    Socket client = server.accept();
+                    Socket client = ServerSockets.acceptWhileOpen(server);
                     Thread.ofPlatform().daemon().start(() -> serve(client));
                 }
             } catch (IOException closed) { // the test is over
