@@ -48,6 +48,7 @@ abstract class LargeConsoleContract extends StoreFixture {
     @Test
     @Order(Integer.MAX_VALUE) // a later test would first have to delete the million
     void no_page_reads_much_more_among_a_million_emails_than_among_a_fifth() throws SQLException {
+        database.truncateBounces();
         UUID kept = addBouncedEmailWithCopy();
         addAddressesBeforeAnn();
         UUID id = dead(welcome(ANN).kind("code").reference("order:1"), Reason.REFUSED, "no");

@@ -147,6 +147,14 @@ final class StoreUnderTest implements AutoCloseable {
         Jdbc.query(pool, "truncate table " + (isPostgres ? "bookpost.email_outbox" : "bookpost_email"));
     }
 
+    /**
+     * Frees the pages of deleted bounces. With two rows left in a table that had 100,000, PostgreSQL scans all its pages for each lookup,
+     * once autovacuum has analyzed it.
+     */
+    void truncateBounces() {
+        Jdbc.query(pool, "truncate table " + (isPostgres ? "bookpost.email_bounce" : "bookpost_bounce"));
+    }
+
     void empty() {
         List<String> tables = isPostgres
                 ? List.of(
