@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares each row of the delivery guide's table with {@link FailureKind}, and with what the policy does with its example. */
+/**
+ * Compares each row of the delivery guide's table, and the fallback guide's row for it, with {@link FailureKind} and with
+ * what the policy does with its example.
+ */
 class FailureTableTest {
     private static final Map<String, String> STEPS = Map.of(
             "when connecting", "CONNECT",
@@ -36,7 +39,7 @@ class FailureTableTest {
             "at `RCPT`", "RCPT",
             "after the message", "DOT");
 
-    record Row(String name, String example, String atFault, String inARow, String whoWaits, String fallback) {
+    record Row(String name, String example, String atFault, String inARow, String whoWaits) {
         SendOutcome outcome() {
             String[] parts = example.split("`", 3);
             return parts.length == 1
@@ -47,19 +50,48 @@ class FailureTableTest {
         Failure failure() {
             return Failure.of(outcome());
         }
+
+        /** When emails take the fallback, according to the fallback guide. */
+        String fallback() throws IOException {
+            String description = describeForFallback(failure().kind());
+            List<String[]> matching = table("../docs/failover.md", "| The primary |")
+                    .filter(cells -> cells[0].contains(description))
+                    .toList();
+            assertThat(matching).as(description).hasSize(1);
+            return matching.getFirst()[1];
+        }
     }
 
     private Instant now = Instant.EPOCH;
     private FailurePolicy policy;
 
     static List<Row> rows() throws IOException {
-        return Files.readAllLines(Path.of("../docs/operating/delivery.md")).stream()
-                .dropWhile(line -> !line.startsWith("| Failure | Example |"))
+        return table("../docs/operating/delivery.md", "| Failure | Example |")
+                .map(cells -> new Row(cells[0], cells[1], cells[2], cells[3], cells[4]))
+                .toList();
+    }
+
+    private static Stream<String[]> table(String page, String heading) throws IOException {
+        return Files.readAllLines(Path.of(page)).stream()
+                .dropWhile(line -> !line.startsWith(heading))
                 .takeWhile(line -> line.startsWith("|"))
                 .skip(2)
-                .map(line -> line.substring(2, line.length() - 2).split(" \\| "))
-                .map(cells -> new Row(cells[0], cells[1], cells[2], cells[3], cells[4], cells[5]))
-                .toList();
+                .map(line -> line.substring(2, line.length() - 2).split(" \\| "));
+    }
+
+    private static String describeForFallback(FailureKind kind) {
+        return switch (kind) {
+            case UNAVAILABLE -> "Is unreachable";
+            case LOGIN -> "refuses the login";
+            case QUOTA -> "has no quota left";
+            case RATE_LIMIT -> "Limits the rate";
+            case SENDER -> "refuses your sender";
+            case SERVER_ERROR -> "a problem of its own";
+            case UNKNOWN_AT_MAIL, UNKNOWN -> "refuses every message";
+            case UNKNOWN_AT_RCPT, GREYLISTING, RECIPIENT, MISSING_MAILBOX -> "a recipient";
+            case INVALID_MESSAGE -> "one message";
+            case LOST_REPLY -> "Loses a reply";
+        };
     }
 
     @Test
@@ -69,7 +101,7 @@ class FailureTableTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void the_row_says_what_the_codes_table_says(Row row) {
+    void the_row_says_what_the_codes_table_says(Row row) throws IOException {
         FailureKind kind = row.failure().kind();
 
         assertThat(row.atFault())
@@ -92,10 +124,13 @@ class FailureTableTest {
                             case PROVIDER -> "Everyone";
                         });
         assertThat(row.fallback())
-                .isEqualTo(
+                .startsWith(
                         switch (kind.failover) {
                             case AT_ONCE -> "At once";
-                            case IF_IT_LASTS -> "After 30 seconds";
+                            case IF_IT_LASTS ->
+                                kind == FailureKind.LOST_REPLY
+                                        ? "New emails do at once, for 15 seconds, or longer if it happens again"
+                                        : "Once that has lasted 30 seconds";
                             case NEVER -> "Never";
                         });
     }
@@ -163,7 +198,7 @@ class FailureTableTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void the_primary_is_down_when_the_row_says(Row row) {
+    void the_primary_is_down_when_the_row_says(Row row) throws IOException {
         start(ProviderRole.PRIMARY, null);
         failInARow(row);
         now = now.plusSeconds(20); // one lost reply moves emails for 15 seconds
