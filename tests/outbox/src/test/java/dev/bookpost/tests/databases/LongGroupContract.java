@@ -44,7 +44,7 @@ abstract class LongGroupContract extends ParkingContract {
     }
 
     private long readsBesideGroup(boolean behindScheduled, int size) {
-        database.truncate();
+        database.truncateEmails();
         if (behindScheduled) {
             commit(welcome(ANN).group(GROUP).dueAt(NEXT_CENTURY));
         }

@@ -143,7 +143,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Removes all emails, and unlike {@link #empty} leaves no deleted rows for later queries to step over. */
-    void truncate() {
+    void truncateEmails() {
         Jdbc.query(pool, "truncate table " + (isPostgres ? "bookpost.email_outbox" : "bookpost_email"));
     }
 
