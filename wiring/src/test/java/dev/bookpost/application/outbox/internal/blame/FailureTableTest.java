@@ -124,13 +124,14 @@ class FailureTableTest {
                             case PROVIDER -> "Everyone";
                         });
         assertThat(row.fallback())
-                .startsWith(
+                .isEqualTo(
                         switch (kind.failover) {
                             case AT_ONCE -> "At once";
                             case IF_IT_LASTS ->
                                 kind == FailureKind.LOST_REPLY
-                                        ? "New emails do at once, for 15 seconds, or longer if it happens again"
-                                        : "Once that has lasted 30 seconds";
+                                        ? "New emails do at once, for 15 seconds, or longer if it happens again."
+                                                + " The one without a reply is [uncertain](#uncertain-emails)"
+                                        : "Once that has lasted 30 seconds, which usually means at their first retry";
                             case NEVER -> "Never";
                         });
     }
