@@ -29,7 +29,7 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
 /** Somebody new at a real browser. There is one browser, so each of them takes the place of the one before. */
-final class Chromium {
+public final class Chromium {
 
     /** A phone at its narrowest, or a window at 400 %. */
     private static final int NARROWEST = 320;
@@ -58,7 +58,7 @@ final class Chromium {
     private final boolean scripts;
     private Integer expectedStatus;
 
-    Chromium(int width, boolean scripts) {
+    public Chromium(int width, boolean scripts) {
         this.width = width;
         this.scripts = scripts;
         DRIVER.get("about:blank");
@@ -105,24 +105,24 @@ final class Chromium {
     }
 
     /** Signs in without the page for it. */
-    Chromium as(Client member) {
+    public Chromium as(Client member) {
         DRIVER.executeCdpCommand(
                 "Network.setCookie", Map.of("name", "session", "value", member.token(), "url", member.url()));
         return this;
     }
 
     /** Returns the cookies, so that this visitor can come back after another has used the browser. */
-    Object cookies() {
+    public Object cookies() {
         return DRIVER.executeCdpCommand("Network.getAllCookies", Map.of()).get("cookies");
     }
 
-    Chromium withCookies(Object cookies) {
+    public Chromium withCookies(Object cookies) {
         DRIVER.executeCdpCommand("Network.setCookies", Map.of("cookies", cookies));
         return this;
     }
 
     /** Asks for pages in this language, until the next visitor comes. */
-    Chromium speaking(String language) {
+    public Chromium speaking(String language) {
         DRIVER.executeCdpCommand("Network.enable", Map.of());
         sendHeaders(Map.of("Accept-Language", language));
         return this;
@@ -139,7 +139,7 @@ final class Chromium {
     }
 
     /** The next page must be refused with this status. Any other failed request fails the test. */
-    Chromium expecting(int status) {
+    public Chromium expecting(int status) {
         expectedStatus = status;
         return this;
     }
@@ -148,17 +148,17 @@ final class Chromium {
         return open(Program.NOBODY, path);
     }
 
-    Chromium open(Client service, String path) {
+    public Chromium open(Client service, String path) {
         return openUrl(service.url() + path);
     }
 
-    Chromium openUrl(String url) {
+    public Chromium openUrl(String url) {
         DRIVER.get(url);
         return check();
     }
 
     /** Clicks a link in the page's frame, and returns the text of the tab that it opens, which is then closed. */
-    String followInFrame(String link) {
+    public String followInFrame(String link) {
         String own = DRIVER.getWindowHandle();
         DRIVER.switchTo().frame(0).findElement(By.linkText(link)).click();
         Eventually.until(() -> DRIVER.getWindowHandles().size() > 1);
@@ -171,16 +171,16 @@ final class Chromium {
     }
 
     /** @param words on a link, a button or a choice, or a part of them */
-    Chromium press(String words) {
+    public Chromium press(String words) {
         return pressWithin("", words);
     }
 
     /** Presses a control in the list item that contains this text. */
-    Chromium pressInRow(String row, String words) {
+    public Chromium pressInRow(String row, String words) {
         return pressWithin("//li[contains(., \"%s\")]".formatted(row), words);
     }
 
-    Chromium pressInNavigation(String words) {
+    public Chromium pressInNavigation(String words) {
         return pressWithin("//nav", words);
     }
 
@@ -209,7 +209,7 @@ final class Chromium {
     }
 
     /** @param field its id */
-    String value(String field) {
+    public String value(String field) {
         return shown(By.id(field)).getDomProperty("value");
     }
 
@@ -220,7 +220,7 @@ final class Chromium {
     }
 
     /** @param field its id */
-    Chromium type(String field, String text) {
+    public Chromium type(String field, String text) {
         WebElement input = shown(By.id(field));
         input.clear();
         input.sendKeys(text);
@@ -228,12 +228,12 @@ final class Chromium {
     }
 
     /** Returns the id of the first visible field with this name. */
-    String idOf(String name) {
+    public String idOf(String name) {
         return shown(By.name(name)).getDomAttribute("id");
     }
 
     /** For date and time fields, in which typing depends on the browser's locale. */
-    Chromium set(String field, String value) {
+    public Chromium set(String field, String value) {
         DRIVER.executeScript("arguments[0].value = arguments[1]", shown(By.id(field)), value);
         return this;
     }
@@ -262,22 +262,22 @@ final class Chromium {
         return this;
     }
 
-    Chromium enter() {
+    public Chromium enter() {
         return write(Keys.ENTER.toString()).check();
     }
 
     /** What can be read on the page, line by line. */
-    String text() {
+    public String text() {
         return DRIVER.findElement(By.tagName("body")).getText();
     }
 
     /** The whole page, in fonts that look the same everywhere. */
-    byte[] picture() {
+    public byte[] picture() {
         return picture(width);
     }
 
     /** Saves the page as on a phone and on a desk, if the run has {@code -Dpictures=FOLDER}. */
-    void save(String name) throws IOException {
+    public void save(String name) throws IOException {
         String folder = System.getProperty("pictures");
         if (folder != null) {
             for (int window : List.of(390, 1280)) {
@@ -286,7 +286,7 @@ final class Chromium {
         }
     }
 
-    byte[] picture(int window) {
+    public byte[] picture(int window) {
         resize(window, HEIGHT);
         DRIVER.executeScript("""
                 document.querySelectorAll('body, [style*=font-family]')

@@ -5,11 +5,11 @@ import java.time.ZonedDateTime;
 import java.util.stream.Stream;
 
 /** Lets a browser test use the real clock at any hour. */
-final class Daytime {
+public final class Daytime {
     private Daytime() {}
 
     /** Returns the present time in a place where the next six hours are still today. */
-    static ZonedDateTime now() {
+    public static ZonedDateTime now() {
         return Stream.of("Asia/Seoul", "Asia/Dubai", "Europe/London", "America/Chicago")
                 .map(zone -> ZonedDateTime.now(ZoneId.of(zone)))
                 .filter(time -> time.getHour() >= 5 && time.getHour() <= 17)

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /** A copy of the bookings, kept only as docs/booking/api.md tells a client to keep it. */
-final class FeedCopy {
+public final class FeedCopy {
     private final Client client;
     private final Map<String, JsonNode> bookings = new HashMap<>();
     private String cursor;
 
-    FeedCopy(Client client) {
+    public FeedCopy(Client client) {
         this.client = client;
         startAgain();
     }
@@ -40,7 +40,7 @@ final class FeedCopy {
     }
 
     /** Follows the feed, and compares the copy with a fresh listing. Once a booking has started, calledOff may differ. */
-    void assertExact(Instant now, String when) {
+    public void assertExact(Instant now, String when) {
         follow();
         assertThat(promised(bookings, now))
                 .as("the copy %s", when)

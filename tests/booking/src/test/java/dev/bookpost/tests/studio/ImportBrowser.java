@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Uses the import pages as a browser does: each button sends the preview's form with its current values. */
-final class ImportBrowser {
+public final class ImportBrowser {
     private static final String PATH = "/studio/members/import";
     /** Only ends a test that hangs. On a busy machine, the largest file takes minutes. */
     static final Duration TIMEOUT = Duration.ofMinutes(15);
@@ -23,7 +23,7 @@ final class ImportBrowser {
     private final Client client;
     private String html;
 
-    ImportBrowser(Client client, String csv) {
+    public ImportBrowser(Client client, String csv) {
         this.client = client;
         String body = "--edge\r\nContent-Disposition: form-data; name=\"file\"; filename=\"members.csv\"\r\n\r\n" + csv
                 + "\r\n--edge--\r\n";
@@ -54,7 +54,7 @@ final class ImportBrowser {
         return press("?update=1", changes);
     }
 
-    ImportBrowser save(String... changes) {
+    public ImportBrowser save(String... changes) {
         return press("?save=1", changes);
     }
 

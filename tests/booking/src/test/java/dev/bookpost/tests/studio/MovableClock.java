@@ -7,8 +7,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /** A clock that tests set. */
-final class MovableClock extends Clock {
-    volatile Instant now = TestStudio.NOW;
+public final class MovableClock extends Clock {
+    public volatile Instant now = TestStudio.NOW;
 
     @Override
     public Instant instant() {

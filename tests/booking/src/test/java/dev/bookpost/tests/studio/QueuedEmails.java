@@ -14,19 +14,19 @@ import org.simplejavamail.api.email.Email;
 import org.simplejavamail.converter.EmailConverter;
 
 /** Composes the emails that are waiting in the outbox, as their recipient will see them. */
-final class QueuedEmails {
+public final class QueuedEmails {
     private static final BookpostComposer COMPOSER = new BookpostComposer(
             new EmailAddress("hello@studio.example"), "studio.example", "https://studio.example", () -> null);
 
     private QueuedEmails() {}
 
-    static List<Email> of(TestStudio studio, TestStudio.Person person, String kind) {
+    public static List<Email> of(TestStudio studio, TestStudio.Person person, String kind) {
         return studio.db
                 .fetch("select * from email_outbox where recipient = ? and kind = ? order by seq", person.email(), kind)
                 .map(QueuedEmails::compose);
     }
 
-    static Email compose(Record row) {
+    public static Email compose(Record row) {
         Mail mail = new Mail(
                 row.get("id", UUID.class),
                 row.get("kind", String.class),

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Captured emails can be read, and are bounded, encrypted, expired and erased. */
-abstract class CaptureContract extends StoreFixture {
+public abstract class CaptureContract extends StoreFixture {
 
     private static final String BOB = "bob@mail.example";
     private static final String KEY = "0123456789abcdef0123456789abcdef";

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The copies of a message share an SMTP transaction if that is asked for, and still have their own results. */
-abstract class CombinedRecipientsContract extends StoreFixture {
+public abstract class CombinedRecipientsContract extends StoreFixture {
 
     private static final Duration MOMENT = Duration.ofMillis(30);
     private static final String BCC = "bcc2@mail.example";

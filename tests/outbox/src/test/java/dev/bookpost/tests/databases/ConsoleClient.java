@@ -34,7 +34,7 @@ public record ConsoleClient(Supplier<OutboxConsole.Builder> builder, Map<String,
         return new ConsoleClient(builder, all);
     }
 
-    OutboxConsole.Request request(String method, String url, String form) {
+    public OutboxConsole.Request request(String method, String url, String form) {
         String[] parts = url.split("\\?", 2);
         return OutboxConsole.Request.of(
                 method,
@@ -48,7 +48,7 @@ public record ConsoleClient(Supplier<OutboxConsole.Builder> builder, Map<String,
         return builder.get().password("operator", PASSWORD).build().handle(request(method, url, form));
     }
 
-    OutboxConsole.Response get(String url) {
+    public OutboxConsole.Response get(String url) {
         return send("GET", url, "");
     }
 
@@ -62,11 +62,11 @@ public record ConsoleClient(Supplier<OutboxConsole.Builder> builder, Map<String,
         return textOf(response);
     }
 
-    static String textOf(OutboxConsole.Response response) {
+    public static String textOf(OutboxConsole.Response response) {
         return new String(response.body(), UTF_8);
     }
 
-    static String hiddenFieldsOf(String page) {
+    public static String hiddenFieldsOf(String page) {
         return HIDDEN_FIELD
                 .matcher(page)
                 .results()

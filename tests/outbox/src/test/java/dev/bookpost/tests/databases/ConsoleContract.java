@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The library's console, on every database. */
-abstract class ConsoleContract extends ReportContract {
+public abstract class ConsoleContract extends ReportContract {
 
     private static final String HOSTILE = "<img src=x onerror=alert(1)>\"'{0}";
 

@@ -44,7 +44,7 @@ class ConsoleGateTest extends StoreFixture {
     private UUID captured;
 
     @Override
-    String createDatabase() {
+    protected String createDatabase() {
         return "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
     }
 

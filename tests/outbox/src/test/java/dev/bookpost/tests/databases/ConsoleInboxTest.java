@@ -25,12 +25,12 @@ class ConsoleInboxTest extends StoreFixture {
             new ConsoleClient(() -> OutboxConsole.builder(outbox).showContents(true));
 
     @Override
-    String createDatabase() {
+    protected String createDatabase() {
         return "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
     }
 
     @Override
-    MailOutboxBuilder builder() {
+    protected MailOutboxBuilder builder() {
         return super.builder().url("capture://default");
     }
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 /** What operators see and do, on every database, also while dispatchers work on the same emails. */
 abstract class DeskContract extends StoreFixture {
 
-    static final String BOB = "bob@mail.example";
+    protected static final String BOB = "bob@mail.example";
     static final Set<MailState> ANY_STATE = EnumSet.allOf(MailState.class);
     private static final String OPERATOR = "운영자";
     private static final DeadFilter ANY_DEAD = new DeadFilter(Filter.ANY, null, null, null);

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What erasing an address does on every database. */
-abstract class ErasureContract extends StoreFixture {
+public abstract class ErasureContract extends StoreFixture {
 
     private static final String BOB = "bob@mail.example";
 

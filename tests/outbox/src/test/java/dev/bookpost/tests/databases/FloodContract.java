@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The limit per recipient and the alert about floods, on every database. */
-abstract class FloodContract extends PageTextsContract {
+public abstract class FloodContract extends PageTextsContract {
     private List<UUID> loop(int emails, String recipient) {
         return Stream.generate(() -> commit(welcome(recipient).group(recipient)))
                 .limit(emails)

@@ -47,7 +47,7 @@ abstract class GuestContract extends StoreFixture {
     abstract MysqlServer server();
 
     @Override
-    String createDatabase() {
+    protected String createDatabase() {
         return server().createDatabase();
     }
 

@@ -29,12 +29,12 @@ class H2Test {
     @Nested
     class MigrationHistory extends MigrationHistoryContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
 
         @Override
-        MigrationFolder folder() {
+        protected MigrationFolder folder() {
             return MigrationFolder.H2;
         }
     }
@@ -42,7 +42,7 @@ class H2Test {
     @Nested
     class CallerTransaction extends CallerTransactionContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -50,7 +50,7 @@ class H2Test {
     @Nested
     class XaTransaction extends XaTransactionContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -58,7 +58,7 @@ class H2Test {
     @Nested
     class Rest extends RestContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -66,7 +66,7 @@ class H2Test {
     @Nested
     class Incidents extends IncidentContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -75,7 +75,7 @@ class H2Test {
     @Tag("slow")
     class Resend extends ResendAllContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -83,7 +83,7 @@ class H2Test {
     @Nested
     class Losses extends LossContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -99,7 +99,7 @@ class H2Test {
     @Nested
     class RefusedRows extends RefusedRowsContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -108,7 +108,7 @@ class H2Test {
     @Tag("slow")
     class CombinedRecipients extends CombinedRecipientsContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -117,7 +117,7 @@ class H2Test {
     @Tag("slow")
     class Outages extends OutageContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
 
@@ -133,7 +133,7 @@ class H2Test {
     @Tag("slow")
     class Console extends ConsoleContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -141,7 +141,7 @@ class H2Test {
     @Nested
     class Capture extends CaptureContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -149,7 +149,7 @@ class H2Test {
     @Nested
     class MessageIds extends MessageIdContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -157,7 +157,7 @@ class H2Test {
     @Nested
     class Library extends LibraryContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -165,7 +165,7 @@ class H2Test {
     @Nested
     class Parking extends ParkingContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -173,7 +173,7 @@ class H2Test {
     @Nested
     class Providers extends ProviderContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -182,7 +182,7 @@ class H2Test {
     @Tag("slow")
     class Migrations extends MigrationContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
 
@@ -200,7 +200,7 @@ class H2Test {
     @Nested
     class StarterSchema extends StarterSchemaContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -208,7 +208,7 @@ class H2Test {
     @Nested
     class Starter extends StarterContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory("");
         }
     }
@@ -217,7 +217,7 @@ class H2Test {
     @Tag("slow")
     class InPostgresMode extends LibraryContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory(";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH");
         }
     }
@@ -227,7 +227,7 @@ class H2Test {
     @Tag("databases")
     class InMysqlMode extends LibraryContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory(";MODE=MySQL;DATABASE_TO_LOWER=TRUE;CASE_INSENSITIVE_IDENTIFIERS=TRUE");
         }
     }
@@ -237,7 +237,7 @@ class H2Test {
     @Tag("databases")
     class WithoutCaseFolding extends LibraryContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return inMemory(";MODE=MariaDB;DATABASE_TO_UPPER=FALSE;IGNORECASE=TRUE");
         }
     }

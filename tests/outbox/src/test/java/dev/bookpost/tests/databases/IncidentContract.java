@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Unblocking addresses and discarding wrong emails after an incident, on every database. */
 @Tag("slow")
-abstract class IncidentContract extends StoreFixture {
+public abstract class IncidentContract extends StoreFixture {
     private static final String UNKNOWN = "550 5.1.1 Unknown";
     private static final String SINCE = "/suppressions?since=2020-01-01T00:00";
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Emails pass from a publishing process to a consuming one. */
-abstract class KafkaContract extends StoreFixture {
+public abstract class KafkaContract extends StoreFixture {
 
     @Test
     void emails_can_pass_through_kafka(@TempDir Path folder) throws IOException {

@@ -45,12 +45,12 @@ class KafkaOutageTest extends OutageContract {
     }
 
     @Override
-    String createDatabase() {
+    protected String createDatabase() {
         return TestDatabase.createEmpty("kafka_outages");
     }
 
     @Override
-    MailOutboxBuilder sendingTo(String url) {
+    protected MailOutboxBuilder sendingTo(String url) {
         String name = UUID.randomUUID().toString();
         Map<String, String> client = Map.of("bootstrap.servers", broker.address(), "group.id", name);
         // Kafka's timeouts follow the send deadline, which the lease must exceed.
@@ -64,7 +64,8 @@ class KafkaOutageTest extends OutageContract {
     /** Kafka keeps the publisher's order only within a partition. */
     @Test
     @Override
-    @SuppressWarnings("JUnitMethodInvoked") // this override replaces the inherited test
+    @SuppressWarnings("JUnitMethodInvoked")
+    protected // this override replaces the inherited test
     void resets_take_freed_quota_before_a_newsletter() {
         layout = new TopicLayout(1, null, null);
         super.resets_take_freed_quota_before_a_newsletter();

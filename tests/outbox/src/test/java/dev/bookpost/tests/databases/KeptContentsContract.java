@@ -31,7 +31,7 @@ abstract class KeptContentsContract extends StoreFixture {
             new ConsoleClient(() -> OutboxConsole.builder(outbox).showContents(true));
 
     @Override
-    MailOutboxBuilder builder() {
+    protected MailOutboxBuilder builder() {
         return super.builder().keepContents(WEEK);
     }
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("full")
 @Tag("databases")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class LargeConsoleContract extends StoreFixture {
+public abstract class LargeConsoleContract extends StoreFixture {
 
     private static final Duration WEEK = Duration.ofDays(7);
 

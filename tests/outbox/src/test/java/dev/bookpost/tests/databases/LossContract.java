@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Emails that were lost without dying are reported, shown and listed, and no stop is false, on every database. */
 @Tag("slow")
-abstract class LossContract extends StoreFixture {
+public abstract class LossContract extends StoreFixture {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Reply UNKNOWN_DOMAIN = new Reply(450, "450 4.1.2 Domain not found");
 

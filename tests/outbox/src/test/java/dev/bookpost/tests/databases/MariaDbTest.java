@@ -53,7 +53,7 @@ class MariaDbTest extends MysqlContracts {
         private static final int RECORD_HAS_CHANGED = 1020;
 
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
 
@@ -80,7 +80,7 @@ class MariaDbTest extends MysqlContracts {
     @Nested
     class WithEmptyStringsAsNull extends ErasureContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase() + "&sessionVariables=sql_mode='STRICT_ALL_TABLES,EMPTY_STRING_IS_NULL'";
         }
 

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Creating the tables beside the application's own, where DDL cannot be rolled back. */
-abstract class MigrationContract {
+public abstract class MigrationContract {
 
     private HikariDataSource pool;
 
-    abstract String createDatabase();
+    protected abstract String createDatabase();
 
     @BeforeEach
     void open() {

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A start skips Flyway only if its history has exactly the migrations of this release. */
-abstract class MigrationHistoryContract {
+public abstract class MigrationHistoryContract {
 
     /** Backticks stand for the database's own quotes. */
     private static final List<String> CHANGES = List.of(
@@ -22,9 +22,9 @@ abstract class MigrationHistoryContract {
             "update %s set `type` = 'DELETE' where `version` = '5'",
             "update %s set `script` = 'V99__newer.sql' where `version` = '5'");
 
-    abstract String createDatabase();
+    protected abstract String createDatabase();
 
-    abstract MigrationFolder folder();
+    protected abstract MigrationFolder folder();
 
     /** It fails if a migration is added and {@link MigrationFolder} does not count it. */
     @Test

@@ -29,12 +29,12 @@ abstract class MysqlContracts {
     @Nested
     class MigrationHistory extends MigrationHistoryContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
 
         @Override
-        MigrationFolder folder() {
+        protected MigrationFolder folder() {
             return MigrationFolder.MYSQL;
         }
     }
@@ -42,7 +42,7 @@ abstract class MysqlContracts {
     @Nested
     class CallerTransaction extends CallerTransactionContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -50,7 +50,7 @@ abstract class MysqlContracts {
     @Nested
     class XaTransaction extends XaTransactionContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -58,7 +58,7 @@ abstract class MysqlContracts {
     @Nested
     class Rest extends RestContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -66,7 +66,7 @@ abstract class MysqlContracts {
     @Nested
     class Incidents extends IncidentContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -74,7 +74,7 @@ abstract class MysqlContracts {
     @Nested
     class Resend extends ResendAllContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -82,7 +82,7 @@ abstract class MysqlContracts {
     @Nested
     class Losses extends LossContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -119,7 +119,7 @@ abstract class MysqlContracts {
         }
 
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -127,7 +127,7 @@ abstract class MysqlContracts {
     @Nested
     class CombinedRecipients extends CombinedRecipientsContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -135,7 +135,7 @@ abstract class MysqlContracts {
     @Nested
     class Outages extends OutageContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -143,7 +143,7 @@ abstract class MysqlContracts {
     @Nested
     class Console extends ConsoleContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -151,7 +151,7 @@ abstract class MysqlContracts {
     @Nested
     class LargeConsole extends LargeConsoleContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -159,7 +159,7 @@ abstract class MysqlContracts {
     @Nested
     class Capture extends CaptureContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -167,7 +167,7 @@ abstract class MysqlContracts {
     @Nested
     class MessageIds extends MessageIdContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -175,7 +175,7 @@ abstract class MysqlContracts {
     @Nested
     class Library extends LibraryContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -183,7 +183,7 @@ abstract class MysqlContracts {
     @Nested
     class BusyApplication extends BusyApplicationContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -191,7 +191,7 @@ abstract class MysqlContracts {
     @Nested
     class LongGroups extends LongGroupContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -199,7 +199,7 @@ abstract class MysqlContracts {
     @Nested
     class Providers extends ProviderContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -209,7 +209,7 @@ abstract class MysqlContracts {
     @Tag("databases")
     class Kafka extends KafkaContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -245,7 +245,7 @@ abstract class MysqlContracts {
     @Nested
     class Migrations extends MigrationContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -266,7 +266,7 @@ abstract class MysqlContracts {
     @Nested
     class SpareConnections extends SpareConnectionsContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -274,7 +274,7 @@ abstract class MysqlContracts {
     @Nested
     class StarterSchema extends StarterSchemaContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -282,7 +282,7 @@ abstract class MysqlContracts {
     @Nested
     class Starter extends StarterContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase();
         }
     }
@@ -309,7 +309,7 @@ abstract class MysqlContracts {
     @Tag("databases")
     class WithUnusualDriverSettings extends LibraryContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return server().createDatabase()
                             .replace("jdbc:mariadb:", "jdbc:mysql:")
                             .replace("sslMode=disable&", "sslMode=DISABLED&")

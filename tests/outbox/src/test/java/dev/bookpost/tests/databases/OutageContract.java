@@ -31,12 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The three promises with a real store, real adapters and replies that are on no list. The simulation checks the rules;
  * this checks that each store and provider gives them what they need.
  */
-abstract class OutageContract extends WaitContract {
+public abstract class OutageContract extends WaitContract {
 
     private static final Duration MOMENT = Duration.ofMillis(30);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    MockProvider smtp;
+    protected MockProvider smtp;
     private MockProvider fallback;
 
     @BeforeEach
@@ -52,12 +52,12 @@ abstract class OutageContract extends WaitContract {
         fallback.close();
     }
 
-    static String urlOf(MockProvider server) {
+    public static String urlOf(MockProvider server) {
         return "smtp://127.0.0.1:" + server.port() + "?security=none";
     }
 
     /** Returns a builder for the transport under test. */
-    MailOutboxBuilder sendingTo(String url) {
+    protected MailOutboxBuilder sendingTo(String url) {
         return MailOutbox.builderFor(database.store)
                 .url(url)
                 .from("hello@shop.example")
@@ -80,7 +80,7 @@ abstract class OutageContract extends WaitContract {
         Eventually.within(PATIENCE, () -> ids.stream().map(this::status).allMatch(condition));
     }
 
-    void assertSent(List<UUID> ids) {
+    protected void assertSent(List<UUID> ids) {
         await(ids, mail -> mail.state() == MailState.SENT || mail.state() == MailState.DEAD);
         assertThat(ids).allMatch(id -> status(id).state() == MailState.SENT);
     }
@@ -143,7 +143,7 @@ abstract class OutageContract extends WaitContract {
         }
     }
 
-    void assertFailsOver(String url) {
+    protected void assertFailsOver(String url) {
         use(sendingTo(url).fallbackUrl(urlOf(fallback)));
         List<UUID> ids = commit(30);
 
@@ -206,7 +206,7 @@ abstract class OutageContract extends WaitContract {
     }
 
     @Test
-    void resets_take_freed_quota_before_a_newsletter() {
+    protected void resets_take_freed_quota_before_a_newsletter() {
         AtomicInteger free = new AtomicInteger();
         queueNewsletterAndResetsWithoutQuota(free);
 
@@ -217,7 +217,7 @@ abstract class OutageContract extends WaitContract {
     }
 
     /** Returns 20 bulk emails and three resets, which wait until the caller raises the free quota. */
-    List<UUID> queueNewsletterAndResetsWithoutQuota(AtomicInteger free) {
+    protected List<UUID> queueNewsletterAndResetsWithoutQuota(AtomicInteger free) {
         smtp.script = (stage, argument) -> stage.equals("RCPT") && free.getAndUpdate(n -> Math.max(0, n - 1)) == 0
                 ? "550 5.4.5 Daily user sending limit exceeded"
                 : null;

@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What the console says about emails is true, and gives no secret away. */
-abstract class PageTextsContract extends SearchContract {
-    final ConsoleClient withoutContents = new ConsoleClient(() -> OutboxConsole.builder(outbox));
+public abstract class PageTextsContract extends SearchContract {
+    protected final ConsoleClient withoutContents = new ConsoleClient(() -> OutboxConsole.builder(outbox));
 
     @Test
     void dead_emails_are_not_all_labelled_with_the_reply_to_one_of_them() {

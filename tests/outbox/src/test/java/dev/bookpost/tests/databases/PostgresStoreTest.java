@@ -20,7 +20,7 @@ class PostgresStoreTest {
     @Nested
     class SpareConnections extends SpareConnectionsContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return Sql.emptyDatabase().url();
         }
     }
@@ -28,7 +28,7 @@ class PostgresStoreTest {
     @Nested
     class StarterSchema extends StarterSchemaContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return Sql.emptyDatabase().url();
         }
     }
@@ -36,12 +36,12 @@ class PostgresStoreTest {
     @Nested
     class MigrationHistory extends MigrationHistoryContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("migration_history");
         }
 
         @Override
-        MigrationFolder folder() {
+        protected MigrationFolder folder() {
             return MigrationFolder.POSTGRESQL;
         }
     }
@@ -49,7 +49,7 @@ class PostgresStoreTest {
     @Nested
     class CallerTransaction extends CallerTransactionContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("caller_transaction");
         }
     }
@@ -57,7 +57,7 @@ class PostgresStoreTest {
     @Nested
     class XaTransaction extends XaTransactionContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("xa_transaction");
         }
     }
@@ -65,7 +65,7 @@ class PostgresStoreTest {
     @Nested
     class Rest extends RestContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("rest_contract");
         }
     }
@@ -73,7 +73,7 @@ class PostgresStoreTest {
     @Nested
     class Incidents extends IncidentContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("incident_contract");
         }
     }
@@ -81,7 +81,7 @@ class PostgresStoreTest {
     @Nested
     class Resend extends ResendAllContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("resend_contract");
         }
     }
@@ -89,7 +89,7 @@ class PostgresStoreTest {
     @Nested
     class Losses extends LossContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("loss_contract");
         }
     }
@@ -105,7 +105,7 @@ class PostgresStoreTest {
     @Nested
     class BusyApplication extends BusyApplicationContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("busy_application");
         }
     }
@@ -113,7 +113,7 @@ class PostgresStoreTest {
     @Nested
     class RefusedRows extends RefusedRowsContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("refused_rows");
         }
     }
@@ -121,7 +121,7 @@ class PostgresStoreTest {
     @Nested
     class LongGroups extends LongGroupContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("long_groups");
         }
     }
@@ -129,7 +129,7 @@ class PostgresStoreTest {
     @Nested
     class CombinedRecipients extends CombinedRecipientsContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("combined_contract");
         }
     }
@@ -138,7 +138,7 @@ class PostgresStoreTest {
     @Tag("slow")
     class Outages extends OutageContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("outage_contract");
         }
     }
@@ -146,7 +146,7 @@ class PostgresStoreTest {
     @Nested
     class Console extends ConsoleContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("console_contract");
         }
     }
@@ -154,7 +154,7 @@ class PostgresStoreTest {
     @Nested
     class LargeConsole extends LargeConsoleContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("large_console");
         }
     }
@@ -162,7 +162,7 @@ class PostgresStoreTest {
     @Nested
     class Capture extends CaptureContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("capture_contract");
         }
     }
@@ -170,7 +170,7 @@ class PostgresStoreTest {
     @Nested
     class MessageIds extends MessageIdContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("message_id_contract");
         }
 
@@ -199,7 +199,7 @@ class PostgresStoreTest {
     @Nested
     class Library extends LibraryContract {
         @Override
-        String createDatabase() {
+        protected String createDatabase() {
             return TestDatabase.createEmpty("library_contract");
         }
     }

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 
 /** The contract for providers, on a store of the library. */
-abstract class ProviderContract extends DeliveryContract {
+public abstract class ProviderContract extends DeliveryContract {
 
     private static final Map<Class<?>, StoreUnderTest> DATABASES = new HashMap<>();
 
     private StoreUnderTest database;
 
-    abstract String createDatabase();
+    protected abstract String createDatabase();
 
     /** The contract keeps state in its fields, so its tests cannot share an instance. */
     @BeforeEach

@@ -27,7 +27,7 @@ class ProviderResendTest extends StoreFixture {
     private static final String CAT = "cat@mail.example";
 
     @Override
-    String createDatabase() {
+    protected String createDatabase() {
         return TestDatabase.createEmpty("provider_resend");
     }
 

@@ -29,7 +29,7 @@ import org.springframework.mail.javamail.MimeMailMessage;
 import org.springframework.mail.javamail.MimeMessagePreparator;
 
 /** Lists the methods of the library and the starter that can reach the database, and makes up arguments for them. */
-final class PublicMethods {
+public final class PublicMethods {
 
     /** Values, settings, callbacks, and types that only forward to one that is tested. */
     private static final String WITHOUT_OWN_SQL =
@@ -108,7 +108,7 @@ final class PublicMethods {
                 Reports.bounce(StoreFixture.ANN, "failed", "5.1.1", header).getBytes(UTF_8));
     }
 
-    static SimpleMailMessage message() {
+    public static SimpleMailMessage message() {
         SimpleMailMessage message = new SimpleMailMessage();
         message.setTo(StoreFixture.ANN);
         message.setText("Hello");

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Reports and the console's headline tell the same truth, on every database. */
-abstract class ReportContract extends SubjectSearchContract {
+public abstract class ReportContract extends SubjectSearchContract {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration THREE_MINUTES = Duration.ofMinutes(3);
     private static final String SPAM = "554 5.7.1 Message rejected as spam";

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a dead email can be requeued, in every store and in the test kit. */
-interface RequeueContract {
+public interface RequeueContract {
 
     String BOB = "bob@mail.example";
 

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Resend all, under Undelivered, on every database. */
-abstract class ResendAllContract extends CopyContract {
+public abstract class ResendAllContract extends CopyContract {
     private static final ResendSelection ALL = new ResendSelection(EmailQuery.of(MailDesk.Filter.ANY), null);
 
     private String resendAll(String filter) {

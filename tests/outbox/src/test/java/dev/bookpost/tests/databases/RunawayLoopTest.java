@@ -41,7 +41,7 @@ class RunawayLoopTest extends StoreFixture {
     private Instant now;
 
     @Override
-    String createDatabase() {
+    protected String createDatabase() {
         return "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
     }
 

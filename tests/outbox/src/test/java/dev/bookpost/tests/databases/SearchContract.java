@@ -30,14 +30,14 @@ import org.junit.jupiter.api.Test;
 
 /** Finding emails in the console, and discarding the queued ones that a search has found, on every database. */
 abstract class SearchContract extends DeskContract {
-    final ConsoleClient console = new ConsoleClient(
+    protected final ConsoleClient console = new ConsoleClient(
             () -> OutboxConsole.builder(outbox).showContents(true).timeZone(ZoneOffset.UTC));
 
-    String ask(String form) {
+    protected String ask(String form) {
         return ConsoleClient.textOf(console.post("/check", form));
     }
 
-    void confirm(String question) {
+    protected void confirm(String question) {
         assertThat(console.post("/mails", ConsoleClient.hiddenFieldsOf(question))
                         .status())
                 .isEqualTo(303);

@@ -36,7 +36,7 @@ abstract class SessionContract extends StoreFixture {
     abstract MysqlServer server();
 
     @Override
-    String createDatabase() {
+    protected String createDatabase() {
         return server().createDatabase();
     }
 

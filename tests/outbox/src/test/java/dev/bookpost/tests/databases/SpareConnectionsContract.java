@@ -34,7 +34,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 
 /** The starter's own connections, beside a pool that gets its credentials as it would get a cloud's token. */
 @Tag("slow")
-abstract class SpareConnectionsContract {
+public abstract class SpareConnectionsContract {
     private static final int POOL_SIZE = 10;
     private static final Credentials EXPIRED = Credentials.of("expired", "expired");
 
@@ -52,7 +52,7 @@ abstract class SpareConnectionsContract {
     private String url;
     private ConfigurableApplicationContext context;
 
-    abstract String createDatabase();
+    protected abstract String createDatabase();
 
     @BeforeEach
     void start() {

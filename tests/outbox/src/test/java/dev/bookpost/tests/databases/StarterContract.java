@@ -41,7 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** The starter, with the same set-up as on PostgreSQL, in an application that has Flyway migrations of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class StarterContract {
+public abstract class StarterContract {
 
     @ImportAutoConfiguration(MailOutboxAutoConfiguration.class)
     static class Application {}
@@ -64,7 +64,7 @@ abstract class StarterContract {
     private ConfigurableApplicationContext context;
     private JdbcMailOutbox outbox;
 
-    abstract String createDatabase();
+    protected abstract String createDatabase();
 
     @BeforeAll
     void start() {

@@ -32,11 +32,11 @@ import org.springframework.mail.javamail.JavaMailSender;
 
 /** The starter in a database that the application's own tools create, clean and drop. */
 @Tag("slow")
-abstract class StarterSchemaContract {
+public abstract class StarterSchemaContract {
 
     private HikariDataSource pool;
 
-    abstract String createDatabase();
+    protected abstract String createDatabase();
 
     @BeforeEach
     void open() {

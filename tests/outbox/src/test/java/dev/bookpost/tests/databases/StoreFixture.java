@@ -29,16 +29,16 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Gives each test an empty outbox, whose emails go to a fake gateway. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class StoreFixture {
+public abstract class StoreFixture {
 
-    static final String ANN = "ann@mail.example";
+    public static final String ANN = "ann@mail.example";
 
-    StoreUnderTest database;
-    FakeGateway gateway;
-    JdbcMailOutbox outbox;
+    protected StoreUnderTest database;
+    protected FakeGateway gateway;
+    protected JdbcMailOutbox outbox;
 
     /** Returns the URL of a new database. */
-    abstract String createDatabase();
+    protected abstract String createDatabase();
 
     @BeforeAll
     void create() {
@@ -62,23 +62,23 @@ abstract class StoreFixture {
         database.close();
     }
 
-    MailOutboxBuilder builder() {
+    protected MailOutboxBuilder builder() {
         return builderFor(database.store);
     }
 
-    MailOutboxBuilder builderFor(LibraryStore store) {
+    protected MailOutboxBuilder builderFor(LibraryStore store) {
         return MailOutbox.builderFor(store).gateway(gateway).from("hello@shop.example");
     }
 
-    static OutgoingEmail welcome(String address) {
+    public static OutgoingEmail welcome(String address) {
         return OutgoingEmail.to(address).subject("Welcome").text("Hello");
     }
 
-    Connection begin() throws SQLException {
+    protected Connection begin() throws SQLException {
         return Jdbc.begin(database.pool);
     }
 
-    UUID commit(OutgoingEmail email) {
+    protected UUID commit(OutgoingEmail email) {
         try (Connection connection = begin()) {
             UUID id = outbox.enqueue(connection, email);
             connection.commit();
@@ -88,11 +88,11 @@ abstract class StoreFixture {
         }
     }
 
-    TrackedMail status(UUID id) {
+    protected TrackedMail status(UUID id) {
         return outbox.status(id).orElseThrow();
     }
 
-    List<MessageContent> sent() {
+    protected List<MessageContent> sent() {
         return gateway.given().stream().map(StoreFixture::read).toList();
     }
 
@@ -105,15 +105,15 @@ abstract class StoreFixture {
     }
 
     /** Enqueues an email that the mail server then refuses for good. */
-    UUID dead(OutgoingEmail email, Reason reason, String reply) {
+    protected UUID dead(OutgoingEmail email, Reason reason, String reply) {
         return dead(email, reason, new Reply(550, reply));
     }
 
-    UUID dead(OutgoingEmail email, Reason reason, Reply reply) {
+    protected UUID dead(OutgoingEmail email, Reason reason, Reply reply) {
         return end(commit(email), OutboxContract.ended(MailState.DEAD, reason), reply);
     }
 
-    UUID end(UUID id, MailProgress progress, Reply reply) {
+    protected UUID end(UUID id, MailProgress progress, Reply reply) {
         return database.store.call(tx -> {
             tx.save(tx.lockDue(100).stream()
                     .filter(mail -> mail.id().equals(id))

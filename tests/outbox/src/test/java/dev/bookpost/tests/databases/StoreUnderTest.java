@@ -25,18 +25,18 @@ import org.jooq.tools.jdbc.JDBCUtils;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** An outbox in a new database of any kind, and what tests must do behind its back. */
-final class StoreUnderTest implements AutoCloseable {
+public final class StoreUnderTest implements AutoCloseable {
 
     static {
         DSL.using(SQLDialect.DEFAULT).render(DSL.one()); // unshaded, jOOQ must not load beside an outbox's start
     }
 
-    final String url;
-    final HikariDataSource pool;
-    final LibraryStore store;
+    public final String url;
+    public final HikariDataSource pool;
+    public final LibraryStore store;
     private final boolean isPostgres;
 
-    StoreUnderTest(String url) {
+    public StoreUnderTest(String url) {
         this(Jdbc.pool(url, 10));
     }
 
@@ -49,7 +49,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Returns a store that remembers nothing, as in a new process. */
-    LibraryStore reopen() {
+    public LibraryStore reopen() {
         return isPostgres
                 ? new JooqOutboxStore(pool, "bookpost")
                 : new MysqlOutboxStore(pool, dialect(pool), "bookpost_");
@@ -62,7 +62,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Opens the same database with connections that fail instead of waiting for a lock. */
-    StoreUnderTest withLockTimeout() {
+    public StoreUnderTest withLockTimeout() {
         HikariDataSource impatient = Jdbc.pool(url, 10);
         impatient.setConnectionInitSql(
                 isPostgres
@@ -87,7 +87,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Adds due emails to a group. */
-    void addGroup(String group, int count) {
+    public void addGroup(String group, int count) {
         String numbers = """
                 with recursive few (n) as (select 0 union all select n + 1 from few where n < 249),
                 numbers (n) as (select 250 * a.n + b.n + 1 from few a, few b)
@@ -104,7 +104,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Gives every queued email a distant expiry. */
-    void expireNextYear() {
+    public void expireNextYear() {
         String update = isPostgres
                 ? "bookpost.email_outbox set expires_at = now() + '1 year' where not dead"
                 : "bookpost_email set expires_at = (unix_timestamp() + 365 * 86400) * 1000000 where lane = 'URGENT'";
@@ -112,7 +112,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Makes every email dead. */
-    void giveUpAll() {
+    public void giveUpAll() {
         String update = isPostgres ? "bookpost.email_outbox set dead = true" : "bookpost_email set state = 'DEAD'";
         Jdbc.query(pool, "update " + update + ", reason = 'GIVEN_UP'");
     }
@@ -121,7 +121,7 @@ final class StoreUnderTest implements AutoCloseable {
      * Returns a counter of what this transaction's connection has read. PostgreSQL counts pages, because its count of rows
      * omits the index entries that a scan rejects. MariaDB counts those separately, and MySQL not at all.
      */
-    long reads(Object transaction) {
+    public long reads(Object transaction) {
         DSLContext db = (DSLContext) ReflectionTestUtils.getField(transaction, "db");
         return db
                 .fetch(
@@ -134,7 +134,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Does at once what the database does in the background after many writes. */
-    void vacuum() {
+    public void vacuum() {
         Jdbc.query(
                 pool,
                 isPostgres
@@ -151,11 +151,11 @@ final class StoreUnderTest implements AutoCloseable {
      * Frees the pages of deleted bounces. With two rows left in a table that had 100,000, PostgreSQL scans all its pages for each lookup,
      * once autovacuum has analyzed it.
      */
-    void truncateBounces() {
+    public void truncateBounces() {
         Jdbc.query(pool, "truncate table " + (isPostgres ? "bookpost.email_bounce" : "bookpost_bounce"));
     }
 
-    void empty() {
+    public void empty() {
         List<String> tables = isPostgres
                 ? List.of(
                         ".email_outbox",
@@ -190,7 +190,7 @@ final class StoreUnderTest implements AutoCloseable {
         store.setPaused(false);
     }
 
-    void passTime(Duration time) {
+    public void passTime(Duration time) {
         if (isPostgres) {
             String earlier = " - interval '" + time + "'";
             Jdbc.query(
@@ -215,7 +215,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Also moves the times of the alerts and reports. */
-    void passTimeWithAlerts(Duration time) {
+    public void passTimeWithAlerts(Duration time) {
         passTime(time);
         Map<String, Long> times = new HashMap<>(store.alerts().values());
         times.values().removeIf(value -> value < 1_000_000); // counts, and times that are not set
@@ -224,14 +224,14 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Moves one time of every unfinished email into the past, and leaves the others in step with its log. */
-    void backdate(String column, Duration time) {
+    public void backdate(String column, Duration time) {
         String table = isPostgres ? "bookpost.email_outbox" : "bookpost_email";
         String amount = isPostgres ? "interval '" + time + "'" : String.valueOf(TimeUnit.MICROSECONDS.convert(time));
         Jdbc.query(pool, "update " + table + " set " + column + " = " + column + " - " + amount);
     }
 
     /** Adds up to 10,000 sent emails. The SQL of the recipient may use {@code n}, which counts from zero. */
-    void addHistory(int emails, String recipient) {
+    public void addHistory(int emails, String recipient) {
         String postgres = """
                 insert into bookpost.email_history (id, seq, kind, reference, recipient, locale, enqueued_at, due_at,
                                                     attempt_count, uncertain, state, log)
@@ -247,7 +247,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Adds up to 10,000 copies of a dead email. */
-    void addCopiesOf(UUID dead, int copies) {
+    public void addCopiesOf(UUID dead, int copies) {
         String postgres = """
                 insert into bookpost.email_outbox (kind, version, reference, recipient, locale, payload, dead, reason, log)
                 select kind, version, reference, recipient, locale, payload, dead, reason, log
@@ -262,7 +262,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Adds 10,000 emails from last week, each with its own recipient and reference. Takes a number that differs for each call. */
-    void addOld(int batch, MailState state) {
+    public void addOld(int batch, MailState state) {
         String postgres = state == MailState.SENT
                 ? """
                 insert into bookpost.email_history (id, seq, attempt_count, uncertain, state, log, finished_at, COMMON)
@@ -285,7 +285,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Adds 10,000 complaints about emails whose history is gone. */
-    void addComplaints() {
+    public void addComplaints() {
         String insert = isPostgres
                 ? "bookpost.email_bounce (email_id, type) select gen_random_uuid(), 'COMPLAINT'"
                 : "bookpost_bounce (email_id, type, received_at) select uuid(), 'COMPLAINT', unix_timestamp() * 1000000";
@@ -301,7 +301,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Whether any transaction is waiting for a row that another has locked. */
-    boolean hasLockWait() {
+    public boolean hasLockWait() {
         String query = switch (dialect(pool)) {
             case POSTGRES ->
                 "select 1 from pg_stat_activity where wait_event_type = 'Lock' and datname = current_database()";
@@ -311,7 +311,7 @@ final class StoreUnderTest implements AutoCloseable {
         return !Jdbc.query(pool, query).isEmpty();
     }
 
-    void ageReport(UUID dispatcher, Duration age) {
+    public void ageReport(UUID dispatcher, Duration age) {
         String update = isPostgres
                 ? "bookpost.outbox_dispatcher set seen_at = seen_at - interval '" + age + "'"
                 : "bookpost_dispatcher set seen_at = seen_at - " + TimeUnit.MICROSECONDS.convert(age);
@@ -328,7 +328,7 @@ final class StoreUnderTest implements AutoCloseable {
                 .toList();
     }
 
-    long emailsTo(String recipient) {
+    public long emailsTo(String recipient) {
         String table = isPostgres ? "bookpost.email" : "bookpost_email";
         return Jdbc.query(pool, "select recipient from " + table).stream()
                 .filter(recipient::equals)
@@ -336,7 +336,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Returns every value in the outbox's tables as text. */
-    String dump() {
+    public String dump() {
         List<String> tables = isPostgres
                 ? Jdbc.query(pool, "select 'bookpost.' || tablename from pg_tables where schemaname = 'bookpost'")
                 : PrefixedMigrations.tableNames("bookpost_");
@@ -350,12 +350,12 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Takes "kept" or "copy". */
-    String resendTable(String name) {
+    public String resendTable(String name) {
         return (isPostgres ? "bookpost.email_" : "bookpost_") + name;
     }
 
     /** Records a bounce for every sent email. */
-    void bounceAllSent() {
+    public void bounceAllSent() {
         String columns = " (email_id, type, status, received_at) select id, 'SOFT', '5.7.26', ";
         Jdbc.query(
                 pool,
@@ -367,7 +367,7 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Gives every sent email that has none the kept contents of this one. */
-    void keepAllLike(UUID kept) {
+    public void keepAllLike(UUID kept) {
         String columns = "k.version, k.bulk, k.kept_at, k.period_millis, k.keep_until, k.payload"
                 + (isPostgres ? ", k.from_application" : "");
         Jdbc.query(pool, """
@@ -376,12 +376,12 @@ final class StoreUnderTest implements AutoCloseable {
         Jdbc.query(pool, (isPostgres ? "vacuum analyze " : "analyze table ") + resendTable("kept"));
     }
 
-    String historyTable() {
+    public String historyTable() {
         return isPostgres ? "bookpost.email_history" : "bookpost_email";
     }
 
     /** Moves the times of the kept contents and of the links to copies into the past. */
-    void ageKept(Duration time) {
+    public void ageKept(Duration time) {
         String earlier = " - " + (isPostgres ? "interval '" + time + "'" : TimeUnit.MICROSECONDS.convert(time));
         Jdbc.query(
                 pool,
@@ -390,12 +390,12 @@ final class StoreUnderTest implements AutoCloseable {
         Jdbc.query(pool, "update " + resendTable("copy") + " set copied_at = copied_at" + earlier);
     }
 
-    String captureTable() {
+    public String captureTable() {
         return isPostgres ? "bookpost.email_capture" : "bookpost_capture";
     }
 
     /** Counts the copies of contents that are stored apart from their emails. */
-    long contents() {
+    public long contents() {
         return Jdbc.count(pool, isPostgres ? "bookpost.email_content" : "bookpost_content");
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Searching, resending, discarding and exporting by an encrypted subject, on every database. */
-abstract class SubjectSearchContract extends FloodContract {
+public abstract class SubjectSearchContract extends FloodContract {
     private static final String WRONG = "Your subscription has expired";
     private static final String RESET = "Reset your password";
 

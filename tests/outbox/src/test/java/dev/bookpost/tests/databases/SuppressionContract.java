@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When an address is suppressed, on every database. */
-abstract class SuppressionContract extends ErasureContract {
+public abstract class SuppressionContract extends ErasureContract {
 
     @Test
     void a_hard_bounce_is_recorded_once_and_suppresses_the_address() {

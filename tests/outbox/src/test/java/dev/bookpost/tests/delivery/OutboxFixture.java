@@ -43,12 +43,12 @@ import org.simplejavamail.email.EmailBuilder;
 
 /** A real dispatcher, database and SMTP adapter in front of a mock provider. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class OutboxFixture {
+public abstract class OutboxFixture {
 
-    static final EmailAddress SENDER = new EmailAddress("studio@hangang.example");
-    static final Duration MINUTE = Duration.ofMinutes(1);
-    static final Duration MOMENT = Duration.ofMillis(30);
-    static final EmailComposer COMPOSER = mail -> EmailBuilder.startingBlank()
+    public static final EmailAddress SENDER = new EmailAddress("studio@hangang.example");
+    protected static final Duration MINUTE = Duration.ofMinutes(1);
+    protected static final Duration MOMENT = Duration.ofMillis(30);
+    protected static final EmailComposer COMPOSER = mail -> EmailBuilder.startingBlank()
             .from(SENDER.value())
             .to(mail.recipient())
             .withSubject("100%0A off")
@@ -57,11 +57,11 @@ abstract class OutboxFixture {
 
     record Link(String token) {}
 
-    final HikariDataSource pool = TestDatabase.pool(DATABASE_URL);
-    final DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
-    MockProvider provider;
-    MailRules rules;
-    DispatcherSettings settings;
+    protected final HikariDataSource pool = TestDatabase.pool(DATABASE_URL);
+    protected final DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
+    protected MockProvider provider;
+    protected MailRules rules;
+    protected DispatcherSettings settings;
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
     @BeforeEach
@@ -93,35 +93,35 @@ abstract class OutboxFixture {
     }
 
     /** Returns a store that remembers nothing, as in a new process. */
-    JooqOutboxStore newStore() {
+    protected JooqOutboxStore newStore() {
         return new JooqOutboxStore(pool, null);
     }
 
-    Relay relay() {
+    protected Relay relay() {
         return new Relay("127.0.0.1", provider.port(), Relay.Security.NONE, null, null);
     }
 
-    SmtpMailGateway gateway(Relay relay, SmtpOptions options) {
+    protected SmtpMailGateway gateway(Relay relay, SmtpOptions options) {
         return closeLater(new SmtpMailGateway(relay, SENDER, COMPOSER, settings.sendDeadline(), options));
     }
 
-    SmtpMailGateway closeLater(SmtpMailGateway gateway) {
+    protected SmtpMailGateway closeLater(SmtpMailGateway gateway) {
         running.push(gateway);
         return gateway;
     }
 
-    Dispatcher start() {
+    protected Dispatcher start() {
         return start(gateway(relay(), SmtpOptions.DEFAULT));
     }
 
-    Dispatcher start(MailGateway gateway) {
+    protected Dispatcher start(MailGateway gateway) {
         Dispatcher dispatcher = new Dispatcher(newStore(), gateway, rules, settings, new DispatchObserver() {});
         running.push(dispatcher);
         dispatcher.start();
         return dispatcher;
     }
 
-    DispatcherClock startWithClock(MailGateway gateway) {
+    protected DispatcherClock startWithClock(MailGateway gateway) {
         DispatcherClock clock = new DispatcherClock(newStore(), gateway, rules, settings);
         running.push(clock.dispatcher());
         clock.dispatcher().start();
@@ -129,7 +129,7 @@ abstract class OutboxFixture {
     }
 
     /** Lets two leases pass, for both the dispatcher and the database. The only email must stay leased throughout. */
-    void assertLeaseIsRenewed(DispatcherClock clock) {
+    protected void assertLeaseIsRenewed(DispatcherClock clock) {
         Duration step = rules.leaseLength().dividedBy(2);
         for (int i = 0; i < 4; i++) {
             db.execute("update email_outbox set next_attempt_at = next_attempt_at - ?::interval", step.toString());
@@ -139,7 +139,7 @@ abstract class OutboxFixture {
         }
     }
 
-    static NewMail email(String recipient, String group) {
+    protected static NewMail email(String recipient, String group) {
         return new NewMail(
                 "test",
                 UUID.randomUUID(),
@@ -151,7 +151,7 @@ abstract class OutboxFixture {
                 null);
     }
 
-    void enqueue(NewMail email) {
+    protected void enqueue(NewMail email) {
         enqueue(email, new AesPayloadCipher(null));
     }
 
@@ -164,32 +164,32 @@ abstract class OutboxFixture {
         return new JooqOutbox(db, new AtomicBoolean());
     }
 
-    void enqueue(int emails, String domain) {
+    protected void enqueue(int emails, String domain) {
         db.execute("""
                 insert into email_outbox (kind, version, reference, recipient, locale, payload)
                 select 'test', 1, gen_random_uuid(), i || '@' || ?, 'en', '{}' from generate_series(1, ?) i""", domain, emails);
     }
 
-    int count(String condition) {
+    protected int count(String condition) {
         return db.fetchSingle("select count(*) from email where " + condition).get(0, int.class);
     }
 
-    void await(int emails, String condition) {
+    protected void await(int emails, String condition) {
         Eventually.within(MINUTE, () -> count(condition) == emails);
     }
 
-    void awaitSentOnce(int emails) {
+    protected void awaitSentOnce(int emails) {
         await(emails, "state in ('SENT', 'DEAD')");
         assertThat(count("state = 'SENT' and attempt_count = 0 and not uncertain"))
                 .isEqualTo(emails);
         assertThat(provider.recipients()).hasSize(emails).doesNotHaveDuplicates();
     }
 
-    MailDesk.Overview overview() {
+    protected MailDesk.Overview overview() {
         return newStore().manage(desk -> desk.overview(Instant.EPOCH));
     }
 
-    void awaitFlow(MailFlow flow) {
+    protected void awaitFlow(MailFlow flow) {
         Eventually.until(() -> MailFlow.of(overview()) == flow);
     }
 }

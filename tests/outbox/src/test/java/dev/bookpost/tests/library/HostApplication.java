@@ -25,15 +25,15 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Somebody else's database, whose own tables have the same names as ours, and a mail server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class HostApplication {
+public abstract class HostApplication {
 
-    static final String ANN = "ann@mail.example";
-    static final String DATABASE_URL = createDatabase();
+    protected static final String ANN = "ann@mail.example";
+    protected static final String DATABASE_URL = createDatabase();
 
-    final HikariDataSource pool = TestDatabase.pool(DATABASE_URL);
-    final DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
-    MockProvider provider;
-    JdbcMailOutbox outbox;
+    protected final HikariDataSource pool = TestDatabase.pool(DATABASE_URL);
+    protected final DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
+    protected MockProvider provider;
+    protected JdbcMailOutbox outbox;
 
     private static String createDatabase() {
         String url = TestDatabase.createEmpty("host");
@@ -73,14 +73,14 @@ abstract class HostApplication {
         pool.close();
     }
 
-    MailOutboxBuilder builder() {
+    protected MailOutboxBuilder builder() {
         return MailOutbox.builder(pool)
                 .skipMigrations()
                 .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
                 .from("hello@shop.example");
     }
 
-    static OutgoingEmail welcome(String address) {
+    protected static OutgoingEmail welcome(String address) {
         return OutgoingEmail.to(address).subject("Welcome").text("Hello");
     }
 
@@ -90,7 +90,7 @@ abstract class HostApplication {
         return connection;
     }
 
-    UUID commit(OutgoingEmail email) {
+    protected UUID commit(OutgoingEmail email) {
         try (Connection connection = begin()) {
             UUID id = outbox.enqueue(connection, email);
             connection.commit();
@@ -100,7 +100,7 @@ abstract class HostApplication {
         }
     }
 
-    MailState state(UUID id) {
+    protected MailState state(UUID id) {
         return outbox.status(id).orElseThrow().state();
     }
 }

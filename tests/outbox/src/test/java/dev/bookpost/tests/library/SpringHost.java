@@ -25,7 +25,7 @@ import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
 
 /** Starts Spring Boot applications with Boot's own mail support and the starter. */
-abstract class SpringHost extends HostApplication {
+public abstract class SpringHost extends HostApplication {
 
     @ImportAutoConfiguration({
         MailSenderAutoConfiguration.class,
@@ -33,11 +33,11 @@ abstract class SpringHost extends HostApplication {
         MailHealthContributorAutoConfiguration.class,
         MailOutboxAutoConfiguration.class
     })
-    static class Application {}
+    public static class Application {}
 
     private final List<AutoCloseable> opened = new ArrayList<>();
-    ConfigurableApplicationContext context;
-    boolean usesMailProperties = true;
+    protected ConfigurableApplicationContext context;
+    protected boolean usesMailProperties = true;
 
     @AfterEach
     void closeApplications() throws Exception {
@@ -47,7 +47,7 @@ abstract class SpringHost extends HostApplication {
         opened.clear();
     }
 
-    <T extends AutoCloseable> T closeLater(T resource) {
+    protected <T extends AutoCloseable> T closeLater(T resource) {
         opened.add(resource);
         return resource;
     }
@@ -60,12 +60,12 @@ abstract class SpringHost extends HostApplication {
         return dataSource;
     }
 
-    JavaMailSender start(String... properties) {
+    protected JavaMailSender start(String... properties) {
         start(pool, beans -> {}, properties);
         return context.getBean(JavaMailSender.class);
     }
 
-    void start(DataSource dataSource, Consumer<GenericApplicationContext> beans, String... properties) {
+    protected void start(DataSource dataSource, Consumer<GenericApplicationContext> beans, String... properties) {
         SpringApplication application = new SpringApplication(Application.class);
         application.setWebApplicationType(WebApplicationType.NONE);
         application.setBannerMode(Banner.Mode.OFF);
@@ -86,7 +86,7 @@ abstract class SpringHost extends HostApplication {
                 Stream.of(properties).map(property -> "--" + property).toArray(String[]::new)));
     }
 
-    static SimpleMailMessage message(String... recipients) {
+    protected static SimpleMailMessage message(String... recipients) {
         SimpleMailMessage message = new SimpleMailMessage();
         message.setFrom("Shop <sales@shop.example>");
         message.setTo(recipients);
@@ -95,7 +95,7 @@ abstract class SpringHost extends HostApplication {
         return message;
     }
 
-    List<MockProvider.Accepted> awaitAccepted(int emails) {
+    protected List<MockProvider.Accepted> awaitAccepted(int emails) {
         Eventually.until(() -> provider.accepted.size() >= emails);
         return provider.accepted;
     }

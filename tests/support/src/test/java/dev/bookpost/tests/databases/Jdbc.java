@@ -10,12 +10,12 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /** Plain SQL on any of the databases. */
-final class Jdbc {
+public final class Jdbc {
 
     private Jdbc() {}
 
     /** Returns the first column of the result, if there is one. */
-    static List<String> query(Connection connection, String sql) throws SQLException {
+    public static List<String> query(Connection connection, String sql) throws SQLException {
         List<String> values = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
             if (statement.execute(sql)) {
@@ -28,7 +28,7 @@ final class Jdbc {
         return values;
     }
 
-    static List<String> query(DataSource database, String sql) {
+    public static List<String> query(DataSource database, String sql) {
         try (Connection connection = database.getConnection()) {
             return query(connection, sql);
         } catch (SQLException e) {
@@ -36,17 +36,17 @@ final class Jdbc {
         }
     }
 
-    static long count(DataSource database, String from) {
+    public static long count(DataSource database, String from) {
         return Long.parseLong(query(database, "select count(*) from " + from).getFirst());
     }
 
-    static Connection begin(DataSource database) throws SQLException {
+    public static Connection begin(DataSource database) throws SQLException {
         Connection connection = database.getConnection();
         connection.setAutoCommit(false);
         return connection;
     }
 
-    static HikariDataSource pool(String url, int connections) {
+    public static HikariDataSource pool(String url, int connections) {
         HikariDataSource pool = new HikariDataSource();
         pool.setJdbcUrl(url);
         pool.setMaximumPoolSize(connections);

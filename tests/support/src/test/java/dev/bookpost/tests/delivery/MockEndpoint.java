@@ -35,7 +35,7 @@ public final class MockEndpoint implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
     }
 
-    void stop() {
+    public void stop() {
         server.stop(0);
     }
 

@@ -42,7 +42,7 @@ public final class MockProvider implements AutoCloseable {
     /** Every message that arrived completely, whatever the reply was. */
     public final List<String> uploads = new CopyOnWriteArrayList<>();
 
-    final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    public final Set<Socket> open = ConcurrentHashMap.newKeySet();
     public volatile Charset charset = UTF_8;
     public volatile Script script = (stage, argument) -> null;
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -58,7 +58,7 @@ public final class MockProvider implements AutoCloseable {
     }
 
     /** Accepts this many emails in any one second of the given clock, like Amazon SES. */
-    static Script rateLimit(int perSecond, String limitedStage, String refusal, LongSupplier nanoTime) {
+    public static Script rateLimit(int perSecond, String limitedStage, String refusal, LongSupplier nanoTime) {
         Deque<Long> recent = new ArrayDeque<>();
         return (stage, argument) -> {
             if (!stage.equals(limitedStage)) {
