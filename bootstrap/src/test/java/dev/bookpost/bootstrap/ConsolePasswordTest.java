@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.http.outbox.internal.Console;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.jdbc.Sql;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

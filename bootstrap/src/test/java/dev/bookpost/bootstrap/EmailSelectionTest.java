@@ -7,7 +7,7 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.tests.TestDatabase;
-import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.jdbc.Sql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package dev.bookpost.smtp.outbox;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.bookpost.smtp.outbox.Relay.Security;
-import dev.bookpost.tests.ServerSockets;
+import dev.bookpost.tests.network.ServerSockets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

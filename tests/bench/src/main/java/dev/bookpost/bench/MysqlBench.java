@@ -7,7 +7,7 @@ import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import dev.bookpost.testkit.FakeGateway;
-import dev.bookpost.tests.databases.IdleEmails;
+import dev.bookpost.tests.store.IdleEmails;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.bookpost.bench;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.tests.databases.LocalMysql;
+import dev.bookpost.tests.jdbc.LocalMysql;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.bookpost.kafka.internal.LocalKafka;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
-import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.jdbc.Sql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.bookpost.application.demo.internal.SampleAccounts;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Program;
-import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.jdbc.Sql;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.Map;

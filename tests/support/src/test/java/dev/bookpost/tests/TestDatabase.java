@@ -5,7 +5,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.db.schema.SchemaPart;
-import dev.bookpost.tests.database.DatabaseServer;
+import dev.bookpost.tests.jdbc.DatabaseServer;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.sql.DataSource;

@@ -3,7 +3,7 @@ package dev.bookpost.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.jdbc.Sql;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package dev.bookpost.tests;
 
 import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.tests.network.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.KafkaServer;
 import dev.bookpost.tests.ChaosRelay.Mood;
-import dev.bookpost.tests.database.SilentProxy;
+import dev.bookpost.tests.jdbc.SilentProxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

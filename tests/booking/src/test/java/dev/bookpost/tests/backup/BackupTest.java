@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.database.Sql;
-import dev.bookpost.tests.database.TestService;
+import dev.bookpost.tests.jdbc.Sql;
+import dev.bookpost.tests.jdbc.TestService;
 import dev.bookpost.tests.upgrade.ReleasedDatabase;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,8 +3,8 @@ package dev.bookpost.tests.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Cli;
-import dev.bookpost.tests.database.Sql;
-import dev.bookpost.tests.database.TestService;
+import dev.bookpost.tests.jdbc.Sql;
+import dev.bookpost.tests.jdbc.TestService;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -6,7 +6,7 @@ import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.internal.DispatcherHealth;
 import dev.bookpost.tests.Client;
-import dev.bookpost.tests.Ports;
+import dev.bookpost.tests.network.Ports;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.concurrent.atomic.AtomicBoolean;

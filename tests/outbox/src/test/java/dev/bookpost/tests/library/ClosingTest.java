@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.spring.SpringHost;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -8,7 +8,7 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.TestDatabase;
-import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.smtp.MockProvider;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

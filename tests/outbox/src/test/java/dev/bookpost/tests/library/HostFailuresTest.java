@@ -17,7 +17,7 @@ import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.delivery.MockEndpoint;
+import dev.bookpost.tests.http.MockEndpoint;
 import dev.bookpost.tests.providers.Emails;
 import dev.bookpost.tests.providers.StandIn;
 import java.io.EOFException;

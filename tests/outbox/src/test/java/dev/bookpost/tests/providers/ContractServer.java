@@ -11,7 +11,7 @@ import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
-import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.smtp.MockProvider;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.time.Duration;

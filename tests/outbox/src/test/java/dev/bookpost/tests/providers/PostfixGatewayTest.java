@@ -9,7 +9,7 @@ import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.TrustedCertificates;
-import dev.bookpost.tests.delivery.Postfix;
+import dev.bookpost.tests.smtp.Postfix;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

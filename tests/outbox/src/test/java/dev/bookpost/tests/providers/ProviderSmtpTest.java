@@ -14,7 +14,7 @@ import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
-import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.smtp.MockProvider;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;

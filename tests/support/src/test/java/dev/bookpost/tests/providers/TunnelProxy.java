@@ -2,7 +2,7 @@ package dev.bookpost.tests.providers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.bookpost.tests.ServerSockets;
+import dev.bookpost.tests.network.ServerSockets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

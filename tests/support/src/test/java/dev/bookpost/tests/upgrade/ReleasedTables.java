@@ -3,7 +3,7 @@ package dev.bookpost.tests.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.db.schema.Scripts;
-import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.jdbc.Sql;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -3,7 +3,6 @@ package dev.bookpost.tests.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import dev.bookpost.tests.BookingCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

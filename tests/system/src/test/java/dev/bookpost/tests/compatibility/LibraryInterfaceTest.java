@@ -10,7 +10,7 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.testkit.FakeGateway;
-import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.jdbc.Sql;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio;
-import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.upgrade.ReleasedDatabase;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -22,7 +22,7 @@ import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
-import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.smtp.MockProvider;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.database.Sql;
-import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.install.Shell;
+import dev.bookpost.tests.jdbc.Sql;
+import dev.bookpost.tests.smtp.MockProvider;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;

@@ -3,10 +3,10 @@ package dev.bookpost.tests.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.Ports;
-import dev.bookpost.tests.database.SilentProxy;
-import dev.bookpost.tests.database.Sql;
-import dev.bookpost.tests.delivery.MockEndpoint;
+import dev.bookpost.tests.http.MockEndpoint;
+import dev.bookpost.tests.jdbc.SilentProxy;
+import dev.bookpost.tests.jdbc.Sql;
+import dev.bookpost.tests.network.Ports;
 import dev.bookpost.tests.spring.job.CloseTimer;
 import dev.bookpost.tests.spring.job.Newsletter;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.bookpost.tests.spring;
 
-import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.install.Shell;
+import dev.bookpost.tests.smtp.MockProvider;
 import dev.bookpost.tests.spring.job.Job;
 import java.io.File;
 import java.io.IOException;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.install.Shell;
+import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.spring.job.AsyncSignUps;
 import dev.bookpost.tests.spring.job.EveryOption;
 import dev.bookpost.tests.spring.job.Invitations;

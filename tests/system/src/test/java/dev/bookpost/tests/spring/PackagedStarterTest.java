@@ -3,9 +3,9 @@ package dev.bookpost.tests.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.tests.database.Sql;
-import dev.bookpost.tests.databases.MysqlServer;
 import dev.bookpost.tests.install.Shell;
+import dev.bookpost.tests.jdbc.MysqlServer;
+import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.spring.shop.Messages;
 import dev.bookpost.tests.spring.shop.Shop;
 import java.io.IOException;

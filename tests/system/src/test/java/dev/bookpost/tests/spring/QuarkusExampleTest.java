@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.Ports;
 import dev.bookpost.tests.TestDatabase;
-import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.install.Shell;
+import dev.bookpost.tests.network.Ports;
+import dev.bookpost.tests.smtp.MockProvider;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.Ports;
+import dev.bookpost.tests.network.Ports;
 import dev.bookpost.tests.spring.shop.Shop;
 import java.io.File;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.persistence.Database;
-import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.jdbc.Sql;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;

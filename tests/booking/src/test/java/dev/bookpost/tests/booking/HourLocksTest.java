@@ -1,0 +1,207 @@
+package dev.bookpost.tests.booking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.BookingLifecycle;
+import dev.bookpost.application.booking.BookingListener;
+import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.Reminders;
+import dev.bookpost.application.booking.internal.RequestKeys;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.tests.Client;
+import dev.bookpost.tests.Client.Answer;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.booking.TestStudio.Person;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Who waits for whom. A request for Ann is stopped at its last lock, which is on her account, and then a second one is sent. */
+@Tag("slow")
+class HourLocksTest extends StudioFixture {
+    private static final Client SITE = STUDIO.apiToken(STUDIO.operator, "'role': 'front_desk'");
+
+    private final Person ann = STUDIO.member("Ann");
+    private final Person ben = STUDIO.member("Ben");
+    private final String teacher = "'teacher': '" + UUID.randomUUID() + "'";
+    private final UUID yoga = STUDIO.resource(teacher);
+    private final UUID pilates = STUDIO.resource(teacher);
+
+    @AutoClose
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    private record Second(boolean waited, int status) {}
+
+    @Test
+    void one_token_books_the_next_hour_without_waiting() {
+        assertThat(during(() -> withKey("a", ann, yoga, 47), () -> withKey("b", ben, pilates, 48)))
+                .isEqualTo(new Second(false, 201));
+    }
+
+    @Test
+    void a_break_that_reaches_past_midnight_locks_that_hour_too() {
+        edit(yoga, "'breakMinutes': 1");
+        assertThat(during(() -> book(ann, yoga, 47), () -> ben.book(pilates, 48, 49)))
+                .isEqualTo(new Second(true, 409));
+    }
+
+    @Test
+    void a_resource_without_a_teacher_or_room_locks_no_hours() {
+        UUID plain = STUDIO.resource("'capacity': 1");
+        assertThat(during(() -> book(ann, yoga, 47), () -> ben.book(plain, 47, 48)))
+                .isEqualTo(new Second(false, 201));
+    }
+
+    @Test
+    void a_resource_that_is_added_during_a_move_waits_for_the_move() {
+        String booking = book(ann, yoga, 40);
+        assertThat(during(() -> move(ann, booking, 47).expect(200), () -> ben.book(STUDIO.resource(teacher), 47, 48)))
+                .isEqualTo(new Second(true, 409));
+    }
+
+    @Test
+    void a_resource_that_an_earlier_release_shares_during_a_move_waits_for_the_move() {
+        String booking = book(ann, yoga, 40);
+        UUID plain = STUDIO.resource("'capacity': 1");
+        Second second = during(() -> move(ann, booking, 47).expect(200), () -> {
+            STUDIO.db.execute(
+                    "update resource set teacher = (select teacher from resource where id = ?) where id = ?",
+                    yoga,
+                    plain);
+            return ben.book(plain, 47, 48);
+        });
+        assertThat(second).isEqualTo(new Second(true, 409));
+    }
+
+    @Test
+    void adding_a_shared_resource_waits_for_the_row_locks_of_an_earlier_release() {
+        assertWaitsForYoga(() -> STUDIO.resource(teacher), () -> {});
+    }
+
+    @Test
+    void sharing_a_resource_waits_for_the_row_locks_of_an_earlier_release() {
+        UUID plain = STUDIO.resource("'capacity': 1");
+        assertWaitsForYoga(() -> edit(plain, teacher), () -> {});
+    }
+
+    @Test
+    void a_hold_that_expires_while_a_request_waits_frees_its_seat() {
+        String held = book(ann, yoga, 40);
+        assertWaitsForYoga(() -> book(ben, yoga, 40), () -> makeOverdue(held));
+    }
+
+    @Test
+    void a_long_booking_takes_the_wide_lock() {
+        assertWide(() -> ann.book(yoga, 30, 43).expect(201));
+    }
+
+    @Test
+    void a_booking_that_expires_a_hold_takes_the_wide_lock() {
+        makeOverdue(book(ann, yoga, 40));
+        assertWide(() -> book(ann, yoga, 40));
+    }
+
+    @Test
+    void a_lifecycle_with_another_listener_takes_the_wide_lock() {
+        Clock clock = new MovableClock();
+        Reminders reminders = new Reminders(clock);
+        BookingLifecycle lifecycle = new BookingLifecycle(List.of(new BookingListener() {}), clock);
+        Approvals approvals = new Approvals(STUDIO.transactions, reminders, null, false, clock, lifecycle);
+        Bookings.Wish wish = new Bookings.Wish(
+                yoga, ann.member().id(), new Slot(TestStudio.at(40), TestStudio.at(41)), "", null, true);
+        assertWide(() -> new Bookings(STUDIO.transactions, approvals, reminders, clock).book(ann.member(), wish));
+    }
+
+    @Test
+    void requests_with_one_key_take_turns() {
+        assertThat(during(() -> withKey("c", ann, yoga, 40), () -> withKey("c", ben, pilates, 48)))
+                .isEqualTo(new Second(true, 409));
+    }
+
+    @Test
+    void a_key_that_an_earlier_release_uses_without_locking_it_is_a_conflict() {
+        String other = book(ann, yoga, 40);
+        UUID id = RequestKeys.bookingId(STUDIO.operator.member().id(), "d");
+        CompletableFuture<Answer> request = STUDIO.db.transactionResult(transaction -> {
+            transaction.dsl().execute("update booking set id = ? where id = ?::uuid", id, other);
+            CompletableFuture<Answer> sent =
+                    CompletableFuture.supplyAsync(() -> withKey("d", ben, pilates, 48), threads);
+            Eventually.until(() -> waiting() == 1);
+            return sent;
+        });
+        assertThat(request.join().expect(409).problem()).isEqualTo("idempotency-conflict");
+    }
+
+    @Test
+    void a_time_in_the_far_future_is_refused_as_usual() {
+        Slot slot = Slot.of(Instant.parse("+900000-01-01T00:00:00Z"), Duration.ofHours(1));
+        Bookings.Wish wish = new Bookings.Wish(yoga, ann.member().id(), slot, "", null, true);
+        assertThatThrownBy(() -> STUDIO.useCases.bookings().book(ann.member(), wish))
+                .isInstanceOfSatisfying(
+                        Refusal.class, refusal -> assertThat(refusal.code()).isEqualTo(Refusal.Code.TOO_FAR_AHEAD));
+    }
+
+    private static void makeOverdue(String booking) {
+        STUDIO.db.execute("update booking set status = 'PENDING', hold_until = created_at where id = ?::uuid", booking);
+    }
+
+    private void assertWaitsForYoga(Runnable request, Runnable meanwhile) {
+        CompletableFuture<Void> answered = STUDIO.db.transactionResult(transaction -> {
+            transaction.dsl().fetch("select 1 from resource where id = ? for no key update", yoga);
+            CompletableFuture<Void> sent = CompletableFuture.runAsync(request, threads);
+            Eventually.until(() -> sent.isDone() || waiting() == 1);
+            assertThat(sent).isNotDone();
+            meanwhile.run();
+            return sent;
+        });
+        answered.join();
+    }
+
+    private void assertWide(Runnable first) {
+        assertThat(during(first, () -> ben.book(pilates, 60, 61))).isEqualTo(new Second(true, 201));
+    }
+
+    private Second during(Runnable forAnn, Supplier<Answer> other) {
+        return STUDIO.db
+                .transactionResult(transaction -> {
+                    transaction
+                            .dsl()
+                            .fetch(
+                                    "select 1 from member where id = ? for update",
+                                    ann.member().id());
+                    CompletableFuture<Void> first = CompletableFuture.runAsync(forAnn, threads);
+                    Eventually.until(() -> waiting() == 1);
+                    CompletableFuture<Answer> second = CompletableFuture.supplyAsync(other, threads);
+                    Eventually.until(() -> second.isDone() || waiting() == 2);
+                    boolean waited = !second.isDone();
+                    return first.thenCombine(second, (ignored, answer) -> new Second(waited, answer.status()));
+                })
+                .join();
+    }
+
+    private static int waiting() {
+        return STUDIO.column(
+                        "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
+                .size();
+    }
+
+    private static Answer withKey(String key, Person person, UUID resource, int hour) {
+        String body = request(resource, hour, "'memberId': '" + person.member().id() + "'")
+                .replace('\'', '"');
+        return Client.send(
+                SITE.request("/api/bookings").header("Idempotency-Key", key).POST(BodyPublishers.ofString(body)));
+    }
+}

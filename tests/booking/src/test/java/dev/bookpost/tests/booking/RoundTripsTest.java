@@ -1,0 +1,251 @@
+package dev.bookpost.tests.booking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.tests.Client;
+import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.booking.TestStudio.Person;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Counts the round trips to the database of whole requests, including authentication and commits. */
+@Tag("slow")
+class RoundTripsTest {
+    private static final RecordingPool POOL = new RecordingPool(TestDatabase.create("round_trips"));
+
+    @AutoClose
+    private static final TestStudio STUDIO = new TestStudio(POOL, new MovableClock(), 1_000, true);
+
+    private static final int FRIDAY = 4 * 24;
+    private static final int WEEK = 7 * 24;
+
+    private final Person ann = memberWithPass("Ann");
+    private final Person ben = memberWithPass("Ben");
+    private final Person cleo = memberWithPass("Cleo");
+    private UUID yoga;
+
+    @BeforeEach
+    void startWithOneClass() {
+        STUDIO.db.execute("truncate resource cascade");
+        yoga = addClass(FRIDAY);
+    }
+
+    @Test
+    void a_booking_takes_at_most_16_or_17_with_a_key() {
+        assertAtMost(16, () -> book(ann, yoga, FRIDAY));
+        String body = TestStudio.request(yoga, FRIDAY, FRIDAY + 1).replace('\'', '"');
+        assertAtMost(
+                17,
+                () -> Client.send(ben.client()
+                                .request("/api/bookings")
+                                .header("Idempotency-Key", "one")
+                                .POST(BodyPublishers.ofString(body)))
+                        .expect(201));
+    }
+
+    @Test
+    void a_move_takes_at_most_26() {
+        String path = "/api/bookings/" + book(ann, yoga, FRIDAY) + "/reschedule";
+        assertAtMost(
+                26,
+                () -> ann.client()
+                        .post(path, TestStudio.times(FRIDAY + WEEK, FRIDAY + WEEK + 1))
+                        .expect(200));
+    }
+
+    @Test
+    void a_cancellation_with_a_promotion_takes_at_most_40() {
+        String path = "/api/bookings/" + fill(yoga, FRIDAY) + "/cancel";
+        assertAtMost(40, () -> ann.client().post(path, "").expect(200));
+        assertThat(STUDIO.useCases.bookings().upcoming(cleo.member())).hasSize(1);
+    }
+
+    @Test
+    void a_series_of_six_takes_at_most_80() {
+        String body = TestStudio.request(yoga, FRIDAY, FRIDAY + 1).replace("}", ", 'weeks': 6}");
+        assertAtMost(80, () -> ann.client().post("/api/series", body).expect(201));
+    }
+
+    @Test
+    void a_caller_that_wants_no_view_does_not_read_one() {
+        UUID id = UUID.fromString(book(ann, yoga, FRIDAY));
+        assertThat(POOL.roundTripsOf(() -> {
+                    STUDIO.useCases.approvals().approve(STUDIO.operator.member(), id, null);
+                    STUDIO.useCases.waitlists().accept(ann.member(), id);
+                    STUDIO.useCases.bookings().cancel(ann.member(), id, null);
+                }))
+                .noneMatch(sql -> sql.contains("teacher_substitution"));
+    }
+
+    @Test
+    void no_page_takes_more_with_40_classes_than_with_4() {
+        String booking = fill(yoga, FRIDAY);
+        IntStream.range(1, 4).forEach(this::addFullClass);
+        Map<String, List<String>> few = visitPages(booking);
+        IntStream.range(4, 40).forEach(this::addFullClass);
+        Map<String, List<String>> many = visitPages(booking);
+
+        assertThat(many.keySet())
+                .as("pages that take more")
+                .filteredOn(page -> many.get(page).size() > few.get(page).size())
+                .isEmpty();
+        assertThat(many.get("Owner /studio/week")).hasSizeLessThanOrEqualTo(25);
+    }
+
+    @Test
+    void waiting_for_more_classes_with_a_used_up_pass_takes_no_more() {
+        book(cleo, yoga, FRIDAY);
+        String setVisits = "update member_pass set visits = ? where member_id = ?";
+        assertNoGrowth(cleo, "/bookings", number -> {
+            STUDIO.db.execute(setVisits, 2, cleo.member().id());
+            addFullClass(number);
+            STUDIO.db.execute(setVisits, 1, cleo.member().id());
+        });
+    }
+
+    @Test
+    void a_call_list_about_more_classes_takes_no_more() {
+        assertNoGrowth(STUDIO.operator, "/studio/day", number -> {
+            String booking = book(ann, addClass(12 + number), 12 + number);
+            STUDIO.db.execute("""
+                    insert into member_call (resource_id, member_id, booking_id, topic, starts_at, ends_at, failed)
+                    select resource_id, member_id, id, unnest(array['TEACHER', 'NOT_MOVED']), starts_at, ends_at, true
+                    from booking where id = ?::uuid""", booking);
+        });
+    }
+
+    @Test
+    void a_call_list_about_more_unannounced_changes_takes_no_more() {
+        assertNoGrowth(STUDIO.operator, "/studio/day", number -> {
+            String booking = book(ann, addClass(12 + number), 12 + number);
+            // Ann was told that the class is off, but it is on again.
+            STUDIO.db.execute("""
+                    insert into booking_notice (booking_id, starts_at, ends_at, status_fixed_at, called_off)
+                    select id, starts_at, ends_at, status_fixed_at, true from booking where id = ?::uuid""", booking);
+        });
+    }
+
+    @Test
+    void a_list_of_more_classes_that_no_longer_meet_takes_no_more() {
+        String path = "/studio/bookings?from=" + TestStudio.at(0) + "&to=" + TestStudio.at(WEEK);
+        assertNoGrowth(STUDIO.operator, path, number -> {
+            UUID resource = addClass(12 + number);
+            book(ann, resource, 12 + number);
+            STUDIO.db.execute(
+                    "update resource set hours = (select hours from resource where id = ?) where id = ?",
+                    yoga,
+                    resource);
+        });
+    }
+
+    @Test
+    void a_cancelled_class_whose_teacher_has_more_classes_takes_no_more() {
+        STUDIO.operator
+                .client()
+                .send(
+                        "PATCH",
+                        "/api/resources/" + yoga,
+                        "{'closures': [{'from': '2027-03-05T00:00', 'to': '2027-03-05T01:00'}]}")
+                .expect(200);
+        String path = "/studio/bookings?resource=" + yoga + "&from=" + TestStudio.at(FRIDAY) + "&to="
+                + TestStudio.at(FRIDAY + 1);
+
+        assertNoGrowth(STUDIO.operator, path, number -> book(ann, addClass(FRIDAY + number), FRIDAY + number));
+    }
+
+    private static void assertNoGrowth(Person reader, String path, IntConsumer addClass) {
+        Runnable visit = () -> assertThat(reader.client().get(path).status()).isEqualTo(200);
+        addClass.accept(1);
+        int withOne = POOL.roundTripsOf(visit).size();
+        IntStream.rangeClosed(2, 4).forEach(addClass);
+        assertAtMost(withOne, visit);
+    }
+
+    private Map<String, List<String>> visitPages(String booking) {
+        Map<String, List<String>> trips = new TreeMap<>();
+        BiConsumer<Person, String> visit = (person, path) -> trips.put(
+                person.member().name() + " " + path,
+                POOL.roundTripsOf(() ->
+                        assertThat(person.client().get(path).status()).as(path).isEqualTo(200)));
+        Stream.of(
+                        "/",
+                        "/timetable",
+                        "/bookings",
+                        "/bookings/" + booking,
+                        "/account",
+                        "/calendars",
+                        "/resources/" + yoga,
+                        "/resources/" + yoga + "/book?minutes=60&start=" + TestStudio.at(FRIDAY + WEEK),
+                        "/api/timetable",
+                        "/api/bookings")
+                .forEach(path -> visit.accept(ann, path));
+        visit.accept(cleo, "/bookings");
+        Stream.of(
+                        "day",
+                        "week",
+                        "month",
+                        "bookings?from=" + TestStudio.at(0) + "&to=" + TestStudio.at(WEEK),
+                        "bookings/export",
+                        "passes",
+                        "calendars",
+                        "members",
+                        "members/" + ann.member().id(),
+                        "members/" + cleo.member().id(),
+                        "resources",
+                        "resources/" + yoga,
+                        "staff")
+                .forEach(path -> visit.accept(STUDIO.operator, "/studio/" + path));
+        return trips;
+    }
+
+    /** Half of the classes meet within a day, and the others too late to be among the next few days' free times. */
+    private void addFullClass(int number) {
+        int hour = (number % 2 == 0 ? 12 : FRIDAY + 1) + number / 2;
+        fill(addClass(hour), hour);
+    }
+
+    private static UUID addClass(int hour) {
+        return STUDIO.resource("""
+                'name': 'Class %d', 'capacity': 2, 'lengths': [60], 'teacher': 'Kim', 'room': 'A', 'requiresPass': true,
+                'hours': {'%s': '%02d:00-%02d:00'}""".formatted(hour, OpeningHours.DAYS.get(hour / 24), hour % 24, hour % 24 + 1));
+    }
+
+    /** Books Ann and Ben, puts Cleo on the waitlist, and returns Ann's booking. */
+    private String fill(UUID resource, int hour) {
+        String id = book(ann, resource, hour);
+        book(ben, resource, hour);
+        cleo.client()
+                .post("/api/waitlist", TestStudio.request(resource, hour, hour + 1))
+                .expect(201);
+        return id;
+    }
+
+    private static String book(Person person, UUID resource, int hour) {
+        return person.book(resource, hour, hour + 1).expect(201).text("id");
+    }
+
+    private static Person memberWithPass(String name) {
+        Person person = STUDIO.member(name);
+        STUDIO.operator
+                .client()
+                .post("/api/members/" + person.member().id() + "/passes", "{'visits': 99}")
+                .expect(201);
+        return person;
+    }
+
+    private static void assertAtMost(int limit, Runnable request) {
+        assertThat(POOL.roundTripsOf(request)).hasSizeLessThanOrEqualTo(limit);
+    }
+}

@@ -1,0 +1,343 @@
+package dev.bookpost.tests.booking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.bootstrap.Inbox;
+import dev.bookpost.domain.member.Token;
+import dev.bookpost.tests.Client;
+import dev.bookpost.tests.Client.Answer;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.events.FeedCopy;
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
+
+/**
+ * Races two processes in waves of eight requests, and checks the database after each wave. The classes meet in a night in which
+ * Berlin's clocks change. The seed fixes the random choices, but not who wins. A member's session token is her id.
+ */
+public final class RushRace {
+    private static final int WAVE = 8;
+    private static final String VIOLATIONS = """
+            with live as (
+                select b.*, r.room, r.capacity, coalesce(s.teacher, r.teacher) as teacher
+                from booking b
+                join resource r on r.id = b.resource_id
+                left join teacher_substitution s on s.resource_id = r.id and s.starts_at = b.starts_at
+                where b.status in ('PENDING', 'CONFIRMED'))
+            select 'teacher or room at ' || a.starts_at from live a, live b
+            where a.resource_id < b.resource_id and (a.starts_at, a.free_again_at) overlaps (b.starts_at, b.free_again_at)
+              and (nullif(a.teacher, '') = b.teacher or nullif(a.room, '') = b.room)
+            union all
+            select 'seat at ' || starts_at from live group by resource_id, starts_at, capacity having count(*) > capacity
+            union all
+            select 'visit of ' || id from member_pass p where visits < (select count(*) from live where pass_id = p.id)""";
+
+    /** A retry hides a duplicate id from the client. This counts the inserts of keyed bookings, even those that are rolled back. */
+    private static final String COUNT_KEYED_INSERTS = """
+            create sequence keyed_inserts;
+            create function count_insert() returns trigger language plpgsql
+                as 'begin perform nextval(''keyed_inserts''); return new; end';
+            create trigger count_insert before insert on booking
+                for each row when (new.note = 'keyed') execute function count_insert()""";
+
+    /** A resource whose sessions start this many minutes after each full hour. */
+    private record Course(String id, int minute) {}
+
+    private record Request(String kind, String sender, String method, String path, String body) {}
+
+    private final List<ServiceProcess> processes;
+    private final DSLContext db;
+    private final Random random;
+    private final String owner;
+    private final Map<String, Integer> succeeded = new ConcurrentHashMap<>();
+    private Instant clockChange;
+    private List<Course> courses = List.of();
+    private List<String> members = List.of();
+
+    private RushRace(List<ServiceProcess> processes, DSLContext db, long seed) {
+        this.processes = processes;
+        this.db = db;
+        random = new Random(seed);
+        owner = addMember();
+        db.execute("update member set role = 'OPERATOR' where id = ?::uuid", owner);
+        db.execute(COUNT_KEYED_INSERTS);
+        clockChange = now().plus(Duration.ofDays(3));
+    }
+
+    /** {@code -Drace.seed} chooses the seed, and {@code -Drace.baseline} another release's class path for the second process. */
+    public static void run(String databaseUrl, String directUrl) throws IOException, InterruptedException {
+        String classPath = System.getProperty("java.class.path");
+        String secondClassPath = System.getProperty("race.baseline", classPath);
+        try (Inbox inbox = new Inbox();
+                ServiceProcess first = new ServiceProcess(classPath, databaseUrl, inbox);
+                ServiceProcess second = new ServiceProcess(secondClassPath, databaseUrl, inbox);
+                HikariDataSource pool = TestDatabase.pool(directUrl)) {
+            new RushRace(List.of(first, second), DSL.using(pool, SQLDialect.POSTGRES), Long.getLong("race.seed", 1))
+                    .race(secondClassPath.equals(classPath));
+        }
+    }
+
+    private void race(boolean isOneRelease) throws InterruptedException {
+        FeedCopy copy = new FeedCopy(processes.getFirst().as(owner));
+        for (int round = 0; round < 6; round++) {
+            openNextNight();
+            for (int hour = 0; hour < 6; hour += 2) {
+                int contested = hour;
+                wave(i -> booking(members.get(i), pick(courses), contested));
+            }
+            for (int step = 0; step < 10; step++) {
+                wave(i -> anyRequest());
+            }
+            raceForOneKey(isOneRelease);
+            if (isOneRelease) { // 0.8 does not know allowOverlap
+                raceInEightTabs();
+            }
+            raceAgainstWaitlist(round % 2 == 0);
+            // No job may change a booking while the copy is compared. The lock waits for a promotion that has begun.
+            db.execute("select 1 from resource order by id for no key update; delete from waitlist_entry");
+            Eventually.until(() ->
+                    column("select id from booking where status = 'PENDING'").isEmpty());
+            assertThat(column(VIOLATIONS)).isEmpty();
+            copy.assertExact(now(), "after round " + round);
+        }
+        System.out.println("Requests that succeeded: " + succeeded);
+        assertThat(succeeded)
+                .containsKeys("book", "move", "cancel", "wait", "series", "substitute", "edit", "cancel class");
+        assertThat(column("select id from booking where failure = 'HOLD_EXPIRED'"))
+                .isNotEmpty();
+    }
+
+    private void openNextNight() {
+        clockChange = ZoneId.of("Europe/Berlin")
+                .getRules()
+                .nextTransition(clockChange)
+                .getInstant();
+        members = Stream.generate(this::addMember).limit(12).toList();
+        // Earlier rounds' classes meet every week, and would keep the teachers and the room busy.
+        courses.forEach(course -> send(edit(course, "'archived': true"), 0).expect(200));
+        courses = List.of(
+                addCourse(0, "'capacity': 2, 'teacher': 'Kim'"),
+                addCourse(30, "'capacity': 2, 'teacher': 'Kim'"),
+                addCourse(0, "'capacity': 2, 'teacher': 'Lee'"),
+                addCourse(30, "'capacity': 2, 'teacher': 'Lee', 'room': 'A'"),
+                addCourse(0, "'capacity': 2, 'room': 'A', 'approval': 'manual', 'holdTime': 'PT1S'"),
+                addCourse(30, "'capacity': 1, 'teacher': 'Guest'"));
+    }
+
+    private Request anyRequest() {
+        Course course = pick(courses);
+        String member = pick(members);
+        int hour = random.nextInt(6);
+        String time = time(course, hour);
+        return switch (random.nextInt(12)) {
+            case 0, 1 -> change("move", course, "reschedule", time);
+            case 2 -> change("cancel", course, "cancel", "");
+            case 3, 4 -> new Request("wait", member, "POST", "/api/waitlist", wish(course, hour - hour % 2));
+            case 5 -> new Request("series", member, "POST", "/api/series", wish(course, hour) + ", 'weeks': 2");
+            case 6, 7 -> staffRequest(pick(courses.subList(0, 4)), hour);
+            default -> booking(member, course, hour);
+        };
+    }
+
+    private Request staffRequest(Course course, int hour) {
+        String path = "/api/resources/" + course.id();
+        String time = time(course, hour);
+        return switch (random.nextInt(5)) {
+            case 0 -> edit(course, "'capacity': 3");
+            case 1 -> edit(course, hours(course.minute(), 2 + 4 * random.nextInt(2)));
+            case 2 -> new Request("cancel class", owner, "POST", path + "/cancel", time + ", 'reason': 'Ill'");
+            default -> new Request("substitute", owner, "PUT", path + "/substitute", time + ", 'teacher': 'Guest'");
+        };
+    }
+
+    /** Changes one of the course's bookings, or makes the first one. */
+    private Request change(String kind, Course course, String action, String body) {
+        int choice = random.nextInt(members.size());
+        List<String> ids = column(
+                "select id from booking where resource_id = ?::uuid and status = 'CONFIRMED' order by starts_at, unit",
+                course.id());
+        return ids.isEmpty()
+                ? booking(members.get(choice), course, 1)
+                : new Request(
+                        kind, owner, "POST", "/api/bookings/" + ids.get(choice % ids.size()) + "/" + action, body);
+    }
+
+    /**
+     * Sends four bodies with one key to both processes. Their classes, hours and members differ, so only the key's lock orders them in this
+     * release. They share a room, so that a 0.8 process, which does not lock the key, takes turns through its wide lock.
+     */
+    private void raceForOneKey(boolean isOneRelease) throws InterruptedException {
+        List<String> bodies = IntStream.range(0, WAVE / 2)
+                .mapToObj(i -> "{%s, 'memberId': '%s', 'note': 'keyed'}"
+                        .formatted(wish(addCourse(0, "'room': 'B'"), i), addMember()))
+                .toList();
+        List<Answer> answers =
+                Eventually.atOnce(WAVE, i -> bookWithKey(i % 2, clockChange.toString(), bodies.get(i / 2)));
+        assertThat(answers)
+                .filteredOn(answer -> answer.status() != 201)
+                .extracting(Answer::problem)
+                .hasSize(WAVE - 2)
+                .containsOnly("idempotency-conflict");
+        if (isOneRelease) {
+            assertThat(column("select last_value from keyed_inserts"))
+                    .as("inserts of keyed bookings")
+                    .isEqualTo(column("select count(*) from booking where note = 'keyed'"));
+        }
+    }
+
+    /** The two classes share no teacher or room, so only the member's own lock orders her requests. */
+    private void raceInEightTabs() throws InterruptedException {
+        String member = addMember();
+        List<String> bodies = Stream.of(0, 30)
+                .map(minute -> "{%s, 'memberId': '%s', 'allowOverlap': false}"
+                        .formatted(wish(addCourse(minute, "'capacity': 9"), 2), member))
+                .toList();
+        IntFunction<Answer> tab = i -> bookWithKey(i % 2, member + i, bodies.get(i / 2 % 2));
+        List<Answer> answers = Eventually.atOnce(WAVE, tab);
+        assertThat(answers)
+                .filteredOn(answer -> answer.status() != 201)
+                .extracting(Answer::problem)
+                .hasSize(WAVE - 1)
+                .containsOnly("already-booked");
+
+        int winner = answers.stream().map(Answer::status).toList().indexOf(201);
+        String id = answers.get(winner).text("id");
+        assertThat(tab.apply(winner).expect(201).text("id")).isEqualTo(id);
+        assertThat(column("select id from booking where member_id = ?::uuid", member))
+                .containsExactly(id);
+        assertThat(processes
+                        .getFirst()
+                        .as(member)
+                        .get("/api/members/" + member + "/passes")
+                        .json()
+                        .findValuesAsText("remaining"))
+                .containsExactly("2");
+    }
+
+    private Answer bookWithKey(int process, String key, String body) {
+        return Client.send(processes
+                .get(process)
+                .as(owner)
+                .request("/api/bookings")
+                .header("Idempotency-Key", key)
+                .POST(BodyPublishers.ofString(body.replace('\'', '"'))));
+    }
+
+    /** Others want the seat or its teacher, either as it is freed, or after the waiting member was skipped for lack of a pass. */
+    private void raceAgainstWaitlist(boolean wasSkipped) throws InterruptedException {
+        List<Course> rivals = List.of(addCourse(0, "'teacher': 'Pat'"), addCourse(30, "'teacher': 'Pat'"));
+        String waiting = addMember();
+        send(booking(addMember(), rivals.getFirst(), 2), 0).expect(201);
+        send(new Request("wait", waiting, "POST", "/api/waitlist", wish(rivals.getFirst(), 2)), 1)
+                .expect(201);
+        Request cancel = change("cancel", rivals.getFirst(), "cancel", "");
+        if (wasSkipped) {
+            db.execute("update member_pass set revoked = true where id = ?::uuid", waiting);
+            send(cancel, 0).expect(200);
+            db.execute("update member_pass set revoked = false where id = ?::uuid", waiting);
+        }
+        List<Answer> answers = wave(i -> i == 0 ? cancel : booking(addMember(), rivals.get(i / 2 % 2), 2));
+        assertThat(answers)
+                .as("nobody overtakes the waitlist")
+                .extracting(Answer::status)
+                .doesNotContain(201);
+        Eventually.until(() -> !column("select id from booking where member_id = ?::uuid", waiting)
+                .isEmpty());
+    }
+
+    private List<Answer> wave(IntFunction<Request> next) throws InterruptedException {
+        List<Request> requests = IntStream.range(0, WAVE).mapToObj(next).toList();
+        List<Answer> answers = Eventually.atOnce(WAVE, i -> send(requests.get(i), i % 2));
+        assertThat(answers)
+                .allSatisfy(answer -> assertThat(answer.status())
+                        .as("%s %s", answer.response(), answer.json())
+                        .isIn(200, 201, 204, 409));
+        assertThat(column(VIOLATIONS)).as("used twice after %s", requests).isEmpty();
+        return answers;
+    }
+
+    private Answer send(Request request, int process) {
+        Answer answer = processes
+                .get(process)
+                .as(request.sender())
+                .send(request.method(), request.path(), "{" + request.body() + "}");
+        if (answer.status() < 300) {
+            succeeded.merge(request.kind(), 1, Integer::sum);
+        }
+        return answer;
+    }
+
+    private Request booking(String member, Course course, int hour) {
+        return new Request("book", member, "POST", "/api/bookings", wish(course, hour));
+    }
+
+    private Request edit(Course course, String fields) {
+        return new Request("edit", owner, "PATCH", "/api/resources/" + course.id(), fields);
+    }
+
+    private String wish(Course course, int hour) {
+        return "'resourceId': '" + course.id() + "', " + time(course, hour);
+    }
+
+    /** The hours 0 to 5 span midnight in Berlin and in UTC, and the clocks change at the start of hour 4. */
+    private String time(Course course, int hour) {
+        Instant start = clockChange.plus(Duration.ofHours(hour - 4L).plusMinutes(course.minute()));
+        return "'start': '%s', 'end': '%s'".formatted(start, start.plus(Duration.ofMinutes(50)));
+    }
+
+    private Course addCourse(int minute, String fields) {
+        String body = """
+                'name': '%s', 'timeZone': 'Europe/Berlin', 'lengths': [50], 'everyMinutes': 60, 'breakMinutes': 10,
+                'horizonDays': 2000, 'requiresPass': true, %s, %s""".formatted(UUID.randomUUID(), hours(minute, 6), fields);
+        return new Course(
+                send(new Request("add", owner, "POST", "/api/resources", body), 0)
+                        .expect(201)
+                        .text("id"),
+                minute);
+    }
+
+    private static String hours(int minute, int closingHour) {
+        return "'hours': {'sat': '21:%02d-%02d:%02d'}".formatted(minute, closingHour, minute);
+    }
+
+    private String addMember() {
+        UUID id = UUID.randomUUID();
+        db.execute(
+                "insert into member (id, email, name, locale, time_zone, email_confirmed) values (?, ?, 'Ann', 'en', 'UTC', true)",
+                id,
+                id + "@mail.example");
+        db.execute("""
+                insert into member_token (digest, member_id, purpose, about, expires_at)
+                values (?, ?, 'SESSION', 'race', now() + interval '1 day')""", Token.digest(id.toString()), id);
+        db.execute("insert into member_pass (id, member_id, visits, resource_ids) values (?, ?, 3, '{}')", id, id);
+        return id.toString();
+    }
+
+    private Instant now() {
+        return db.fetchSingle("select now()").get(0, Instant.class);
+    }
+
+    private List<String> column(String sql, Object... values) {
+        return db.fetch(sql, values).getValues(0, String.class);
+    }
+
+    private <T> T pick(List<T> options) {
+        return options.get(random.nextInt(options.size()));
+    }
+}

@@ -1,0 +1,357 @@
+package dev.bookpost.tests.desk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bookpost.application.desk.internal.StudioResends;
+import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.Providers;
+import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.OutboxRuntime;
+import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
+import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.tests.Browser;
+import dev.bookpost.tests.Client;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.booking.TestStudio;
+import dev.bookpost.tests.booking.TestStudio.Person;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The studio's own emails are resent only to their member, and only while they are true. */
+@Tag("slow")
+class StudioResendTest {
+    /** Emails expire by the database's clock, so the studio has the real time too. */
+    private static final TestStudio STUDIO =
+            new TestStudio("studio_resend", Clock.tickMillis(ZoneOffset.UTC), 1_000, true);
+
+    private static final Client OWNER = STUDIO.operator.client();
+
+    private static final Person DESK = STUDIO.person("Desk", Role.FRONT_DESK);
+
+    private final Instant midnight = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(5));
+    private final JooqOutboxStore store = new JooqOutboxStore(STUDIO.pool, null);
+    private final OutboxRuntime runtime =
+            new OutboxRuntime(OutboxOptions.DEFAULT, store, Clock.systemUTC(), StudioResends.KEPT_KINDS);
+    private final UUID room = STUDIO.resource("'capacity': 50, 'reminderLead': 'PT1H'");
+    private final String member = addMember();
+
+    @AfterAll
+    static void close() {
+        STUDIO.close();
+    }
+
+    @BeforeEach
+    void forgetEarlierEmails() {
+        STUDIO.db.execute("truncate email_outbox, email_history, email_kept, email_copy, email_bounce, member_call");
+    }
+
+    private static String addMember() {
+        return OWNER.post("/api/members", "{'name': 'Una', 'email': '" + TestStudio.newEmail() + "'}")
+                .expect(201)
+                .text("id");
+    }
+
+    private static String correctAddress(String memberId) {
+        String address = TestStudio.newEmail();
+        DESK.client()
+                .send("PATCH", "/api/members/" + memberId, "{'email': '" + address + "'}")
+                .expect(200);
+        return address;
+    }
+
+    private String times(int hour) {
+        return "'start': '%s', 'end': '%s'"
+                .formatted(midnight.plus(Duration.ofHours(hour)), midnight.plus(Duration.ofHours(hour + 1L)));
+    }
+
+    private String request(UUID resource, String memberId, int hour, String more) {
+        return "{'resourceId': '%s', 'memberId': '%s', %s%s}".formatted(resource, memberId, times(hour), more);
+    }
+
+    private String book() {
+        return OWNER.post("/api/bookings", request(room, member, 9, ""))
+                .expect(201)
+                .text("id");
+    }
+
+    private List<Mail> deliver() {
+        FakeGateway gateway = new FakeGateway();
+        runtime.sendDue(Providers.unnamed(gateway), new DispatchObserver() {});
+        return gateway.given();
+    }
+
+    private UUID deliverAndBounce(BounceType type) {
+        UUID id = deliver().getLast().id();
+        store.bounces().add(id, type, type == BounceType.HARD ? "5.1.1" : "5.7.26");
+        return id;
+    }
+
+    private static Client.Answer resend(Client client, Object emailId) {
+        return client.post("/api/outbox/" + emailId + "/resend", "");
+    }
+
+    private static String resendLatest(String booking) {
+        return DESK.submit("/bookings/" + booking + "/resend");
+    }
+
+    @Test
+    void the_desk_corrects_an_address_and_sends_the_latest_email_again() {
+        String booking = book();
+        OWNER.post("/api/bookings/" + booking + "/reschedule", "{" + times(11) + "}")
+                .expect(200);
+        deliverAndBounce(BounceType.HARD);
+        assertThat(DESK.page("/bookings/" + booking)).contains("Send the latest email again");
+        assertThat(resendLatest(booking)).contains("The address is suppressed");
+
+        String address = correctAddress(member);
+
+        assertThat(resendLatest(booking)).contains("on its way to the member");
+        assertThat(resendLatest(booking)).contains("still waiting to be sent");
+        assertThat(deliver())
+                .map(mail -> mail.kind() + " " + mail.recipient())
+                .containsExactly("booking-changed " + address);
+    }
+
+    @Test
+    void the_call_list_follows_the_copy() {
+        OWNER.post("/api/bookings/" + book() + "/cancel", "").expect(200);
+        for (int round = 0; round < 2; round++) { // the first correction is wrong too
+            deliverAndBounce(BounceType.HARD);
+            STUDIO.useCases.factory().calls().cleanUp();
+            String list = DESK.page("/studio/day");
+            assertThat(list).contains("1 person to call", "Send again");
+            correctAddress(member);
+
+            assertThat(DESK.submit(
+                            "/studio/calls",
+                            "member=" + member,
+                            "entries=" + Browser.valueOf("entries", list),
+                            "resend=1"))
+                    .doesNotContain("to call");
+        }
+        assertThat(deliver()).map(Mail::kind).containsExactly("booking-cancelled");
+    }
+
+    @Test
+    void simultaneous_presses_at_the_desk_queue_one_copy() throws InterruptedException {
+        String booking = book();
+        deliver();
+
+        Eventually.atOnce(6, press -> resendLatest(booking));
+
+        assertThat(deliver()).hasSize(1);
+    }
+
+    @Test
+    void a_series_is_resent_from_any_date_until_one_of_them_changes() {
+        OWNER.post("/api/series", request(room, member, 9, ", 'weeks': 3")).expect(201);
+        List<String> dates = STUDIO.column("select id from booking where resource_id = ? order by starts_at", room);
+        deliver();
+
+        resendLatest(dates.getLast());
+        assertThat(deliver()).map(Mail::kind).containsExactly("series-booked");
+
+        OWNER.post("/api/bookings/" + dates.get(1) + "/cancel", "").expect(200);
+        assertThat(resendLatest(dates.getLast())).contains("The booking has changed");
+    }
+
+    @Test
+    void an_email_that_would_mislead_is_refused_although_its_booking_is_unchanged() {
+        OWNER.post("/api/bookings/" + book() + "/cancel", "").expect(200);
+        UUID cancellation = deliver().getLast().id();
+        book();
+        UUID confirmation = deliver().getLast().id();
+        assertThat(resend(OWNER, cancellation).expect(409).text("detail")).contains("The booking has changed");
+
+        LocalDate day = LocalDate.ofInstant(midnight, ZoneOffset.UTC);
+        OWNER.send("PATCH", "/api/resources/" + room, "{'closures': [{'from': '" + day + "', 'to': '" + day + "'}]}")
+                .expect(200);
+
+        assertThat(resend(OWNER, confirmation).expect(409).text("detail")).contains("The booking has changed");
+    }
+
+    @Test
+    void only_staff_with_the_right_can_resend_and_never_to_another_address() {
+        String booking = book();
+        UUID id = deliver().getLast().id();
+        Person viewer = STUDIO.person("Viewer", Role.VIEWER);
+
+        resend(DESK.client(), id).expect(403);
+        resend(OWNER, UUID.randomUUID()).expect(404);
+        OWNER.post("/api/outbox/" + id + "/resend", "{'address': 'eve@mail.example'}")
+                .expect(400);
+        assertThat(STUDIO.operator.submit("/console/mails/" + id, "do=copy", "address=eve@mail.example"))
+                .contains("only go to its member");
+        List.of(viewer, STUDIO.member("Eve")).forEach(person -> person.submit("/bookings/" + booking + "/resend"));
+        List.of(viewer, DESK).forEach(person -> person.submit("/console/mails/" + id, "do=copy"));
+        ResendEmailsUseCase inOtherHost = ResendEmailsUseCase.of(
+                new Operations(store, new Operator("shop", true, true)), (mail, part) -> Optional.empty());
+        assertThatThrownBy(() -> inOtherHost.sendCopy(id, null)).hasMessage("UNVERIFIABLE");
+        assertThat(STUDIO.column("select copy_id from email_copy")).isEmpty();
+
+        String copy = resend(OWNER, id).expect(201).text("id");
+        assertThat(STUDIO.column("select copy_id from email_copy")).containsExactly(copy);
+    }
+
+    @Test
+    void links_reminders_staff_emails_and_applications_emails_are_not_kept() {
+        book();
+        Person newcomer = STUDIO.member("New");
+        Person regular = STUDIO.member("Regular");
+        String manual = request(
+                STUDIO.resource("'capacity': 5, 'approval': 'manual'"),
+                regular.member().id().toString(),
+                9,
+                "");
+        regular.client().post("/api/bookings", manual).expect(201);
+        STUDIO.db.execute(
+                "update member set email_confirmed = false where id = ?",
+                newcomer.member().id());
+        newcomer.client()
+                .post("/api/bookings", request(room, newcomer.member().id().toString(), 12, ""))
+                .expect(201);
+        STUDIO.visitor
+                .post("/api/members/forgot", "{'email': '" + newcomer.email() + "'}")
+                .expect(202);
+        STUDIO.db.execute("select outbox_enqueue('ann@mail.example', 'Hello', 'Hello', kind => 'booking-changed')");
+        STUDIO.db.execute("update email_outbox set due_at = now(), next_attempt_at = now()");
+        List<String> tokens =
+                STUDIO.column("select payload->>'token' from email_outbox where payload->>'token' is not null");
+
+        assertThat(deliver())
+                .map(Mail::kind)
+                .contains("booking-reminder", "booking-to-approve", "member-password-reset")
+                .filteredOn("booking-received"::equals)
+                .hasSize(2);
+
+        assertThat(
+                        STUDIO.column(
+                                "select kind from email_kept join email_history on id = email_id where payload is not null order by seq"))
+                .containsExactly("booking-confirmed", "booking-received");
+        assertThat(STUDIO.column("select k::text from email_kept k").toString()).doesNotContain(tokens);
+    }
+
+    @Test
+    void deleting_a_member_deletes_what_was_kept_for_any_of_her_addresses() {
+        book();
+        UUID id = deliver().getLast().id();
+        correctAddress(member);
+        resend(OWNER, id).expect(201);
+        deliver();
+        assertThat(STUDIO.column("select email_id from email_kept where payload is not null"))
+                .hasSize(2);
+
+        OWNER.send("DELETE", "/api/members/" + member, "").expect(204);
+
+        assertThat(STUDIO.column("select email_id from email_kept")).isEmpty();
+        assertThat(resend(OWNER, id).expect(409).text("detail")).contains("erased");
+    }
+
+    @Test
+    void an_email_can_be_resent_from_a_restored_backup(@TempDir Path folder) {
+        book();
+        String id = deliver().getLast().id().toString();
+        String file = folder.resolve("backup.gz").toString();
+        String restored = TestDatabase.createEmpty("restored_resend");
+        Cli.on(STUDIO.pool.getJdbcUrl(), "backup", file).succeeded();
+        Cli.on(restored, "restore", file).succeeded();
+
+        assertThat(Cli.on(restored, "outbox", "resend", id).succeeded()).contains("booking-confirmed", "PENDING");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void no_copy_contradicts_its_booking_or_goes_to_anyone_else(int seed) {
+        Random random = new Random(seed);
+        List<String> members = List.of(member, addMember(), addMember());
+        List<UUID> rooms = List.of(room, STUDIO.resource("'capacity': 50, 'approval': 'manual'"));
+        book();
+        int copies = 0;
+        for (int step = 0; step < 50; step++) {
+            String booking = pick(
+                    random,
+                    STUDIO.column(
+                            "select id from booking where resource_id in (?, ?) order by created_at, starts_at",
+                            rooms.toArray()));
+            change(random, booking, pick(random, members), pick(random, rooms));
+            deliver();
+            String email = pick(random, STUDIO.column("select id from email_history order by seq"));
+            STUDIO.db.execute(
+                    "insert into email_bounce (email_id, type) select id, 'SOFT' from email_history where state = 'SENT' order by seq desc limit ? on conflict do nothing",
+                    random.nextInt(4));
+            switch (random.nextInt(3)) {
+                case 0 -> resendLatest(booking);
+                case 1 -> assertThat(resend(OWNER, email).status()).isIn(201, 409);
+                default ->
+                    assertThat(STUDIO.operator.submit("/console/resend", "upTo=" + Long.MAX_VALUE))
+                            .containsPattern("cop(y was|ies were) queued");
+            }
+            assertThat(wrongCopies()).as("step " + step).isEmpty();
+            copies += deliver().size();
+        }
+        assertThat(copies).isGreaterThan(20);
+    }
+
+    private static <T> T pick(Random random, List<T> values) {
+        return values.get(random.nextInt(values.size()));
+    }
+
+    private void change(Random random, String booking, String memberId, UUID resource) {
+        int hour = random.nextInt(20);
+        Client.Answer answer = switch (random.nextInt(7)) {
+            case 0 -> OWNER.post("/api/bookings", request(resource, memberId, hour, ", 'memberAsked': true"));
+            case 1 -> OWNER.post("/api/series", request(resource, memberId, hour, ", 'weeks': 2"));
+            case 2, 3 -> OWNER.post("/api/bookings/" + booking + "/reschedule", "{" + times(hour) + "}");
+            case 4 -> OWNER.send("PATCH", "/api/members/" + memberId, "{'email': '" + TestStudio.newEmail() + "'}");
+            default ->
+                OWNER.post(
+                        "/api/bookings/" + booking + "/"
+                                + pick(random, List.of("cancel", "cancel-following", "approve", "reject")),
+                        "");
+        };
+        assertThat(answer.status()).isLessThan(500);
+    }
+
+    /** Compares each queued copy with the tables, without the code that decided to send it. */
+    private static List<String> wrongCopies() {
+        return STUDIO.column("""
+                select e.kind || ' ' || e.recipient
+                from email_outbox e join email_copy on copy_id = e.id
+                left join booking b on b.id = e.reference left join member m on m.id = b.member_id
+                where e.recipient is distinct from m.email or exists (
+                    select from jsonb_array_elements(
+                        coalesce(e.payload->'slots', e.payload->'notice'->'slots', jsonb_build_array(e.payload->'slot'))) slot
+                    where not exists (
+                        select from booking said
+                        where (said.id = b.id or e.kind like 'series-%' and said.series_id = b.series_id)
+                          and said.starts_at = (slot->>'start')::timestamptz
+                          and said.status = coalesce(e.payload->'state'->>'status', case e.kind
+                              when 'series-booked' then 'CONFIRMED' when 'series-requested' then 'PENDING'
+                              when 'series-cancelled' then 'CANCELLED' when 'series-failed' then 'FAILED' end)))""");
+    }
+}

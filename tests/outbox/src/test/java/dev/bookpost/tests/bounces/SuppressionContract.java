@@ -1,0 +1,78 @@
+package dev.bookpost.tests.bounces;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.outbox.BounceRepository;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.testkit.OutboxContract;
+import dev.bookpost.tests.operations.ErasureContract;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When an address is suppressed, on every database. */
+public abstract class SuppressionContract extends ErasureContract {
+
+    @Test
+    void a_hard_bounce_is_recorded_once_and_suppresses_the_address() {
+        UUID id = commit(welcome(ANN));
+        outbox.sendDue();
+        TrackingCode code = new TrackingCode(id, gateway.given().getFirst().trackingId());
+        BounceRepository bounces = database.store.bounces();
+        EmailAddress ann = new EmailAddress(ANN);
+
+        assertThat(bounces.matches(new TrackingCode(id, UUID.randomUUID()), ann))
+                .isFalse();
+        assertThat(bounces.awaits(code, ann, BounceType.HARD)).isTrue();
+        assertThat(bounces.add(id, BounceType.HARD, "5.1.1")).isTrue();
+        assertThat(bounces.add(id, BounceType.HARD, "5.1.1")).isFalse();
+        assertThat(bounces.add(id, BounceType.SOFT, null)).isTrue();
+
+        assertThat(bounces.awaits(code, ann, BounceType.HARD)).isFalse();
+        assertThat(bounces.count(BounceType.HARD)).isEqualTo(1);
+        assertThat(status(id).bounce().status()).isEqualTo("5.1.1");
+        UUID next = commit(welcome(ANN));
+        outbox.sendDue();
+        assertThat(status(next).reason()).isEqualTo(Reason.SUPPRESSED);
+    }
+
+    @Test
+    void an_address_that_was_only_refused_is_tried_when_asked_and_acceptance_lifts_its_suppression() {
+        dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
+        UUID usual = commit(welcome(ANN).text("\"envelope\": {\"retriesRefused\": true}"));
+        assertThat(outbox.sendDue()).isZero();
+        assertThat(status(usual).reason()).isEqualTo(Reason.SUPPRESSED);
+        dead(welcome(ANN).retryRefusedAddress(), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Still unknown");
+
+        commit(welcome(ANN).retryRefusedAddress());
+        assertThat(outbox.sendDue()).isOne();
+
+        commit(welcome(ANN));
+        assertThat(outbox.sendDue()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bounce", "provider's list"})
+    void stronger_evidence_suppresses_an_address_whatever_was_refused_before_or_after(String evidence) {
+        UUID first = dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
+        if (evidence.equals("bounce")) {
+            database.store.bounces().add(first, BounceType.HARD, "5.1.1");
+        } else {
+            dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, new Reply(422, "Inactive recipient"));
+        }
+        dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
+        UUID inFlight = commit(welcome(ANN).retryRefusedAddress());
+        end(inFlight, OutboxContract.ended(MailState.SENT, null), new Reply(250, "OK"));
+
+        UUID asked = commit(welcome(ANN).retryRefusedAddress());
+
+        assertThat(outbox.sendDue()).isZero();
+        assertThat(status(asked).reason()).isEqualTo(Reason.SUPPRESSED);
+    }
+}

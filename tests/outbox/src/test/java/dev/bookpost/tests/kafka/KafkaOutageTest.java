@@ -1,0 +1,84 @@
+package dev.bookpost.tests.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.kafka.outbox.TopicLayout;
+import dev.bookpost.outbox.KafkaTransport;
+import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.blame.OutageContract;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The promises also hold when emails pass through Kafka. */
+@Tag("full")
+@Tag("databases")
+class KafkaOutageTest extends OutageContract {
+
+    private TestKafka broker;
+    private TopicLayout layout;
+
+    @BeforeAll
+    void startBroker(@TempDir Path folder) throws IOException {
+        broker = TestKafka.start(folder);
+    }
+
+    @BeforeEach
+    void useDefaultLayout() {
+        layout = TopicLayout.DEFAULT;
+    }
+
+    @AfterAll
+    void stopBroker() throws IOException {
+        broker.close();
+    }
+
+    @Override
+    protected String createDatabase() {
+        return TestDatabase.createEmpty("kafka_outages");
+    }
+
+    @Override
+    protected MailOutboxBuilder sendingTo(String url) {
+        String name = UUID.randomUUID().toString();
+        Map<String, String> client = Map.of("bootstrap.servers", broker.address(), "group.id", name);
+        // Kafka's timeouts follow the send deadline, which the lease must exceed.
+        // A slow broker must not add an outage to the one under test.
+        return super.sendingTo(url)
+                .lease(Duration.ofMinutes(4))
+                .sendDeadline(Duration.ofMinutes(3))
+                .kafka(new KafkaTransport(name, client, KafkaTransport.Mode.BOTH, layout));
+    }
+
+    /** Kafka keeps the publisher's order only within a partition. */
+    @Test
+    @Override
+    @SuppressWarnings("JUnitMethodInvoked")
+    protected // this override replaces the inherited test
+    void resets_take_freed_quota_before_a_newsletter() {
+        layout = new TopicLayout(1, null, null);
+        super.resets_take_freed_quota_before_a_newsletter();
+    }
+
+    @Test
+    void emails_in_all_partitions_are_sent_once_when_the_quota_is_freed() {
+        AtomicInteger free = new AtomicInteger();
+        List<UUID> waiting = queueNewsletterAndResetsWithoutQuota(free);
+
+        free.set(Integer.MAX_VALUE);
+
+        assertSent(waiting);
+        assertThat(smtp.recipients()).hasSameSizeAs(waiting).doesNotHaveDuplicates();
+    }
+}

@@ -1,0 +1,301 @@
+package dev.bookpost.tests.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.DeliveryFigures;
+import dev.bookpost.domain.outbox.DispatcherReport;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
+import dev.bookpost.domain.outbox.MailDesk.DeadGroup;
+import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.MailDesk.Minute;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.outbox.EmailFilter;
+import dev.bookpost.testkit.OutboxContract;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.store.StoreFixture;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What operators see and do, on every database, also while dispatchers work on the same emails. */
+abstract class DeskContract extends StoreFixture {
+
+    protected static final String BOB = "bob@mail.example";
+    static final Set<MailState> ANY_STATE = EnumSet.allOf(MailState.class);
+    private static final String OPERATOR = "운영자";
+    private static final DeadFilter ANY_DEAD = new DeadFilter(Filter.ANY, null, null, null);
+
+    <R> R desk(Function<MailDesk, R> work) {
+        return ((OperatorStore) database.store).manage(work);
+    }
+
+    private Operations operations() {
+        return new Operations((OperatorStore) database.store, new Operator(OPERATOR, true, true));
+    }
+
+    @Test
+    void an_email_that_is_claimed_at_the_same_moment_is_not_discarded() {
+        UUID id = commit(welcome(ANN));
+
+        CompletableFuture<ActionResult> discarded = database.store.call(tx -> {
+            List<Mail> claimed = tx.lockDue(1);
+            CompletableFuture<ActionResult> waiting =
+                    CompletableFuture.supplyAsync(() -> operations().discard(id));
+            Eventually.until(database::hasLockWait);
+            tx.save(List.of(claimed.getFirst().with(OutboxContract.leased(UUID.randomUUID()))));
+            return waiting;
+        });
+
+        assertThat(discarded.join()).isEqualTo(ActionResult.WRONG_STATE);
+        assertThat(status(id).state()).isEqualTo(MailState.SENDING);
+    }
+
+    @Test
+    void an_email_that_someone_requeues_is_not_discarded_with_the_dead_ones() {
+        UUID id = dead(welcome(ANN), Reason.REFUSED, "no");
+
+        CompletableFuture<BulkResult> discarded = desk(desk -> {
+            desk.requeue(List.of(id), UUID.randomUUID(), OPERATOR);
+            CompletableFuture<BulkResult> waiting =
+                    CompletableFuture.supplyAsync(() -> operations().discardAll(ANY_DEAD, false, 10));
+            Eventually.until(database::hasLockWait);
+            return waiting;
+        });
+
+        assertThat(discarded.join()).isEqualTo(new BulkResult(1, 0, Map.of(ActionResult.WRONG_STATE, 1)));
+        assertThat(status(id).state()).isEqualTo(MailState.PENDING);
+    }
+
+    @Test
+    void two_operators_requeue_an_email_once() {
+        List<UUID> dead = List.of(dead(welcome(ANN), Reason.REFUSED, "no"));
+
+        int first = desk(desk -> desk.requeue(dead, UUID.randomUUID(), new EmailAddress(BOB)));
+        int second = desk(desk -> desk.requeue(dead, UUID.randomUUID(), OPERATOR));
+
+        assertThat(List.of(first, second)).containsExactly(1, 0);
+        assertThat(operations().latestAct(dead.getFirst())).map(Act::operator).contains(BOB);
+        outbox.erase(BOB);
+        assertThat(operations().latestAct(dead.getFirst())).map(Act::operator).contains("");
+    }
+
+    @Test
+    void erasure_finds_an_operator_whose_login_is_the_address_in_another_case() {
+        new Operations((OperatorStore) database.store, new Operator("Bob@Mail.example", true, true)).setPaused(false);
+        operations().setPaused(false);
+
+        outbox.erase(BOB);
+
+        assertThat(operations().acts()).extracting(Act::operator).startsWith(OPERATOR, "");
+    }
+
+    @Test
+    void operators_see_the_provider_as_the_dispatcher_does_that_is_worst_off() {
+        assertThat(outbox.stats().relay().state()).isEqualTo(RelayState.UNKNOWN);
+        UUID dispatcher = UUID.randomUUID();
+        report(dispatcher, RelayState.UNREACHABLE);
+        database.store.call(
+                tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 2.5, 1)));
+        MailDesk.Relay unreachable = outbox.stats().relay();
+        assertThat(unreachable.state()).isEqualTo(RelayState.UNREACHABLE);
+        assertThat(unreachable.lastError()).isEqualTo("535 wrong password");
+        assertThat(operations().overview(Instant.EPOCH).delivery()).isEqualTo(new DeliveryFigures(2.5, 1, List.of()));
+
+        report(dispatcher, RelayState.UNREACHABLE);
+        assertThat(outbox.stats().relay()).isEqualTo(unreachable);
+        report(dispatcher, RelayState.REJECTING);
+        assertThat(outbox.stats().relay().state()).isEqualTo(RelayState.REJECTING);
+        assertThat(outbox.stats().relay().since()).isAfter(unreachable.since());
+
+        database.ageReport(dispatcher, Duration.ofSeconds(31));
+        assertThat(outbox.stats().relay().state()).isEqualTo(RelayState.REACHABLE);
+    }
+
+    private Instant report(UUID dispatcher, RelayState state) {
+        return database.store.call(tx -> tx.report(dispatcher, state, "535 wrong password"));
+    }
+
+    @Test
+    void dispatchers_hear_when_an_operator_resumes() {
+        Instant before = report(UUID.randomUUID(), RelayState.UNREACHABLE);
+
+        operations().setPaused(true);
+        operations().setPaused(false);
+        operations().setPaused(false);
+
+        assertThat(report(UUID.randomUUID(), RelayState.UNREACHABLE))
+                .isNotNull()
+                .isNotEqualTo(before);
+        assertThat(operations().acts())
+                .extracting(Act::kind, Act::operator)
+                .startsWith(
+                        tuple(Act.Kind.RETRIED, OPERATOR),
+                        tuple(Act.Kind.RESUMED, OPERATOR),
+                        tuple(Act.Kind.PAUSED, OPERATOR));
+    }
+
+    @Test
+    void an_overview_has_what_was_sent_what_waits_and_what_died_by_its_reason() {
+        Stream.of("550 no", "550 no", "554 other").forEach(reply -> dead(welcome(ANN), Reason.REFUSED, reply));
+        dead(welcome(ANN), Reason.LOST, "lost");
+        UUID slow = commit(welcome(BOB));
+        database.passTime(Duration.ofMinutes(10));
+        commit(welcome(ANN));
+        commit(welcome(ANN));
+        outbox.sendDue();
+        database.store.bounces().add(slow, BounceType.SOFT, "4.2.2");
+        commit(welcome(ANN));
+        commit(welcome(ANN).dueAt(Instant.parse("2999-01-01T00:00:00Z")));
+
+        MailDesk.Overview overview = operations().overview(Instant.EPOCH);
+
+        assertThat(overview.stats())
+                .usingRecursiveComparison()
+                .ignoringFields("oldestDueSeconds")
+                .isEqualTo(outbox.stats());
+        assertThat(List.of(overview.sent(), overview.waiting(), overview.slowestSeconds() / 300))
+                .containsExactly(3, 1, 2);
+        assertThat(overview.lastHour().stream().mapToInt(Minute::sent).sum()).isEqualTo(3);
+        assertThat(overview.lastHour().stream().mapToInt(Minute::waiting).sum()).isOne();
+        assertThat(overview.lastHour())
+                .allMatch(minute ->
+                        minute.at().toEpochMilli() % 60_000 == 0 && !minute.at().isAfter(desk(MailDesk::now)));
+        assertThat(overview.dead())
+                .extracting(DeadGroup::reason, DeadGroup::mails, DeadGroup::reply)
+                .containsExactly(tuple(Reason.REFUSED, 3, "550 no"), tuple(Reason.LOST, 1, "lost"));
+        assertThat(overview.delivery().recentBounces())
+                .extracting(DeliveryFigures.BouncedEmail::recipient)
+                .containsExactly(BOB);
+    }
+
+    @Test
+    void emails_are_found_by_recipient_reference_kind_and_state() {
+        UUID sent = commit(welcome(ANN).kind("영수증").reference("order:1"));
+        outbox.sendDue();
+        UUID lost = dead(welcome(ANN).reference("order:2"), Reason.LOST, "no");
+        UUID refused = dead(welcome(BOB).kind("영수증").reference("order:1"), Reason.REFUSED, "no");
+        UUID waiting = commit(welcome("an_@mail.example"));
+        EmailFilter all = EmailFilter.all();
+
+        assertThat(found(all.recipient("Ann@Mail.example"), ANY_STATE)).containsExactly(lost, sent);
+        assertThat(found(all.reference("order:1"), ANY_STATE)).containsExactly(refused, sent);
+        assertThat(found(all.kind("영수증"), Set.of(MailState.SENT))).containsExactly(sent);
+        assertThat(found(all.kind("영수증").recipient(BOB), ANY_STATE)).containsExactly(refused);
+        assertThat(found(all, Set.of(MailState.DEAD))).containsExactly(refused, lost);
+        assertThat(found(all.since(status(waiting).enqueuedAt()), ANY_STATE)).containsExactly(waiting);
+        assertThat(found(all, Set.of())).isEmpty();
+        assertThat(operations()
+                        .count(new Filter(null, List.of("an*"), null, null))
+                        .values())
+                .containsExactly(3, 1, 1, 1);
+        assertThat(operations()
+                        .count(new Filter(null, List.of("an_*", "%*"), null, null))
+                        .values())
+                .containsExactly(1, 1, 0, 0);
+        assertThatThrownBy(() -> all.recipient("ann")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    /** Reads pages of one email. */
+    private List<UUID> found(EmailFilter filter, Set<MailState> states) {
+        return Stream.iterate(
+                        outbox.search(filter, states, null, 1),
+                        Objects::nonNull,
+                        page -> page.next() == null ? null : outbox.search(filter, states, page.next(), 1))
+                .flatMap(page -> page.items().stream())
+                .map(TrackedMail::id)
+                .toList();
+    }
+
+    @Test
+    void a_refused_action_has_a_reason_and_a_bulk_retry_skips_the_same_emails() {
+        UUID expired = dead(welcome(ANN).expiresAt(Instant.EPOCH), Reason.REFUSED, "no");
+        UUID superseded = dead(welcome(ANN).group("order"), Reason.REFUSED, "no");
+        UUID suppressed = dead(welcome(BOB), Reason.NO_SUCH_ADDRESS, "550 5.1.1");
+        UUID code = dead(welcome(ANN).kind("code"), Reason.ATTEMPTS, "no");
+        UUID later = commit(welcome(ANN).group("order"));
+        outbox.sendDue();
+        assertThat(Stream.of(expired, superseded, suppressed, later, UUID.randomUUID())
+                        .map(outbox::tryRequeue))
+                .containsExactly(
+                        ActionResult.EXPIRED,
+                        ActionResult.SUPERSEDED,
+                        ActionResult.SUPPRESSED,
+                        ActionResult.WRONG_STATE,
+                        ActionResult.NOT_FOUND);
+        assertThat(outbox.tryDiscard(later)).isEqualTo(ActionResult.WRONG_STATE);
+        assertThat(outbox.suppressions(null, 10).items())
+                .extracting(MailDesk.Suppression::address, MailDesk.Suppression::mailId)
+                .containsExactly(tuple(BOB, suppressed));
+
+        assertThat(outbox.requeueAll(EmailFilter.all(), null, true))
+                .isEqualTo(new BulkResult(
+                        4, 1, Map.of(ActionResult.EXPIRED, 1, ActionResult.SUPERSEDED, 1, ActionResult.SUPPRESSED, 1)));
+        assertThat(status(code).state()).isEqualTo(MailState.DEAD);
+        assertThat(outbox.requeueAll(EmailFilter.all().kind("code"), null, false))
+                .isEqualTo(new BulkResult(1, 1, Map.of()));
+        assertThat(outbox.requeueAll(EmailFilter.all(), Reason.NO_SUCH_ADDRESS, false))
+                .isEqualTo(new BulkResult(1, 1, Map.of()));
+
+        assertThat(outbox.sendDue()).isEqualTo(2);
+        assertThat(outbox.suppressions(null, 10).items()).isEmpty();
+    }
+
+    @Test
+    void a_bulk_action_is_one_entry_in_the_log_and_waits_for_no_application() throws SQLException {
+        database.addCopiesOf(dead(welcome(ANN), Reason.GIVEN_UP, "no"), 1_100);
+
+        try (Connection open = begin()) {
+            outbox.enqueue(open, welcome(ANN));
+            assertThat(operations().requeueAll(ANY_DEAD, false, 600).done()).isEqualTo(600);
+            assertThat(operations()
+                            .discardAll(ANY_DEAD, false, Integer.MAX_VALUE)
+                            .done())
+                    .isEqualTo(501);
+            open.commit();
+        }
+
+        assertThat(operations().acts())
+                .extracting(Act::kind, Act::mails)
+                .startsWith(tuple(Act.Kind.DISCARDED, 501), tuple(Act.Kind.REQUEUED, 600));
+        assertThat(List.of(outbox.stats().pending(), outbox.stats().dead())).containsExactly(601, 0);
+    }
+
+    @Test
+    void an_application_enqueues_while_a_bulk_action_holds_its_locks() {
+        List<UUID> dead =
+                List.of(dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "no"), dead(welcome(ANN), Reason.REFUSED, "no"));
+
+        desk(desk -> {
+            desk.requeue(dead.subList(0, 1), UUID.randomUUID(), OPERATOR);
+            desk.discardDead(dead.subList(1, 2), UUID.randomUUID(), OPERATOR);
+            return assertThat(CompletableFuture.supplyAsync(() -> commit(welcome(ANN))))
+                    .succeedsWithin(Duration.ofSeconds(20));
+        });
+    }
+}

@@ -1,0 +1,108 @@
+package dev.bookpost.tests.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.http.MockEndpoint;
+import dev.bookpost.tests.install.Shell;
+import dev.bookpost.tests.spring.job.AsyncSignUps;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.mail.javamail.JavaMailSender;
+
+/** Runs the blocks of properties in the production checklist, alone and with the options that need a decision. */
+@Tag("slow")
+class ProductionChecklistTest extends SpringHost {
+    private static final String FULL = "full@mail.example";
+    private static final String ORDERS = "orders@shop.example";
+
+    @Test
+    void the_block_alone_sets_no_limit_and_no_expiry() throws IOException {
+        MockEndpoint webhook = closeLater(new MockEndpoint(number -> "ok"));
+        provider.script = (stage, address) -> stage.equals("RCPT") && address.equals(FULL) ? "552 5.2.2 Full" : null;
+        JavaMailSender sender = start(Stream.concat(block(0), Stream.of("ALERT_WEBHOOK_URL=" + webhook.url()))
+                .toArray(String[]::new));
+
+        sender.send(message(FULL));
+        IntStream.rangeClosed(0, 100).forEach(i -> sender.send(message(ANN)));
+
+        awaitAccepted(101);
+        assertThat(db.fetchValues(
+                        "select concat_ws('|', state, expires_at) from bookpost.email_outbox where recipient = ?",
+                        FULL))
+                .isEqualTo(List.of("PENDING"));
+        assertThat(block(0))
+                .contains("bookpost.outbox.mail-sender=true") // SpringHost sets it too, and would hide its absence
+                .noneMatch(line -> line.contains("async-after-commit"));
+    }
+
+    @Test
+    void it_retries_alerts_limits_keeps_subjects_and_sets_an_expiry() throws IOException {
+        MockEndpoint webhook = closeLater(new MockEndpoint(number -> "ok"));
+        provider.script = (stage, address) -> stage.equals("RCPT") && address.equals(FULL) ? "552 5.2.2 Full" : null;
+        Stream<String> chosen = Stream.of(
+                "bookpost.outbox.max-per-recipient=100",
+                "bookpost.outbox.unlimited-recipients=" + ORDERS,
+                "bookpost.outbox.expire-after=4d",
+                "ALERT_WEBHOOK_URL=" + webhook.url());
+        JavaMailSender sender = start(Stream.concat(block(0), chosen).toArray(String[]::new));
+
+        sender.send(message(FULL));
+        IntStream.rangeClosed(0, 100).forEach(i -> sender.send(message(ANN, ORDERS)));
+        awaitAccepted(201);
+        Eventually.until(() -> webhook.requests.stream().anyMatch(alert -> alert.contains("1 email is dead")));
+
+        assertThat(provider.recipients()).filteredOn(ANN::equals).hasSize(100);
+        assertThat(db.fetchValues(
+                        "select concat_ws('|', state, attempt_count, round(extract(epoch from expires_at - due_at) / 3600), subject is not null) from bookpost.email_outbox where recipient = ?",
+                        FULL))
+                .isEqualTo(List.of("PENDING|0|96|t"));
+    }
+
+    @Test
+    void with_gmails_settings_an_async_method_sends_only_after_a_commit(@TempDir Path folder) throws Exception {
+        RecordingServer server = closeLater(new RecordingServer(folder));
+        Stream<String> local = Stream.of(
+                "spring.mail.host=localhost",
+                "spring.mail.port=" + server.port(),
+                "spring.mail.properties.mail.smtp.ssl.trust=localhost",
+                "bookpost.outbox.dispatch=false",
+                "bookpost.outbox.async-after-commit=true",
+                "GMAIL_APP_PASSWORD=abcd efgh ijkl mnop",
+                "ALERT_WEBHOOK_URL="
+                        + closeLater(new MockEndpoint(number -> "ok")).url());
+        Stream<String> documented = Stream.concat(block(0), block(1))
+                .filter(line -> !line.startsWith("spring.mail.host") && !line.startsWith("spring.mail.port"));
+        start(
+                pool,
+                beans -> {
+                    beans.registerBean(
+                            DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(pool));
+                    beans.registerBean(AsyncSignUps.class);
+                },
+                Stream.concat(documented, local).toArray(String[]::new));
+
+        AsyncSignUps.signUpWithEach(context);
+        context.getBean(MailOutbox.class).sendDue();
+
+        assertThat(server.deliveries)
+                .allMatch(email -> email.encrypted() && email.login().equals("your.shop@gmail.com"))
+                .extracting(RecordingServer.Delivery::recipient)
+                .containsExactlyInAnyOrderElementsOf(AsyncSignUps.committedRecipients());
+    }
+
+    static Stream<String> block(int index) throws IOException {
+        return Files.readString(Shell.PROJECT.resolve("docs/using/production.md"))
+                .split("```(properties\n)?", -1)[2 * index + 1]
+                .lines();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.bookpost.tests.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.testkit.OutboxContract;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A long group does not slow down other emails. */
+abstract class LongGroupContract extends ParkingContract {
+
+    private static final Instant NEXT_CENTURY = Instant.parse("2100-01-01T00:00:00Z");
+
+    /** Long, so that reading the group's part of an index takes many pages. */
+    private static final String GROUP = "newsletter ".repeat(18);
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void claims_read_no_more_beside_a_long_group(boolean behindScheduled) {
+        assertReadsDoNotGrow(behindScheduled, 3_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("full")
+    @Tag("databases")
+    void claims_read_no_more_beside_a_group_of_fifty_thousand(boolean behindScheduled) {
+        assertReadsDoNotGrow(behindScheduled, 50_000);
+    }
+
+    private void assertReadsDoNotGrow(boolean behindScheduled, int size) {
+        long besideShort = readsBesideGroup(behindScheduled, 20);
+        long besideLong = readsBesideGroup(behindScheduled, size);
+
+        System.out.printf("Reads for a claim: %d beside a group of 20, %d beside %d%n", besideShort, besideLong, size);
+        assertThat(besideLong).isLessThan(2 * besideShort);
+    }
+
+    private long readsBesideGroup(boolean behindScheduled, int size) {
+        database.truncateEmails();
+        if (behindScheduled) {
+            commit(welcome(ANN).group(GROUP).dueAt(NEXT_CENTURY));
+        }
+        database.addGroup(GROUP, size);
+        LibraryStore store = database.reopen();
+        park(store);
+        IntStream.range(0, 30).forEach(number -> commit(welcome(ANN)));
+        database.vacuum();
+        // The least, because a claim on a new connection also reads to plan its queries.
+        return IntStream.range(0, 5).mapToLong(claim -> sendFive(store)).min().orElseThrow();
+    }
+
+    /** Returns what the claim has read. */
+    private long sendFive(LibraryStore store) {
+        return store.call(tx -> {
+            long before = database.reads(tx);
+            List<Mail> claimed = tx.lockDue(5);
+            long reads = database.reads(tx) - before;
+            assertThat(claimed).hasSize(5);
+            tx.save(claimed.stream()
+                    .map(mail -> mail.with(OutboxContract.ended(MailState.SENT, null)))
+                    .toList());
+            return reads;
+        });
+    }
+}
