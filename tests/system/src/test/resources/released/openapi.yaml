@@ -292,12 +292,16 @@ paths:
       operationId: listSlots
       tags: [Studio]
       summary: List available times
-      security: []
+      security: [{}, { bearer: [] }]
       parameters:
         - { $ref: '#/components/parameters/ResourceId' }
         - { name: from, in: query, description: 'A date or timestamp. Defaults to now.', schema: { type: string } }
         - { name: to, in: query, description: 'A date (inclusive) or timestamp. Defaults to a week after `from`.', schema: { type: string } }
         - { name: minutes, in: query, description: Defaults to the shortest length, schema: { type: integer } }
+        - name: forBooking
+          in: query
+          description: List the times to which this booking can move (its member, or staff). `minutes` then defaults to its length.
+          schema: { type: string, format: uuid }
       responses:
         '200': { $ref: '#/components/responses/Slots' }
         default: { $ref: '#/components/responses/Refused' }
@@ -507,6 +511,19 @@ paths:
         '200': { $ref: '#/components/responses/Mail' }
         '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
+  /api/outbox/{id}/resend:
+    post:
+      operationId: resendEmail
+      tags: [Outbox]
+      summary: Queue a copy of a dead email, or of a finished one whose contents are kept (operators)
+      description: >-
+        Returns the copy. Each call queues one. A booking email goes to its member's current address, and is refused if the booking
+        has changed since. The `detail` of a 409 says why there is no copy.
+      parameters: [{ $ref: '#/components/parameters/Id' }]
+      responses:
+        '201': { $ref: '#/components/responses/Mail' }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
   /api/outbox/{id}/discard:
     post:
       operationId: discardEmail
@@ -649,7 +666,7 @@ paths:
       tags: [Running a studio]
       summary: Export bookings (staff)
       description: Takes the filters of the list, so it includes bookings that only overlap the period. An invalid id matches
-        nothing. An unknown status is not applied, and is named in `Bookpost-Ignored-Parameters`.
+        nothing. An empty id or an unknown status is not applied, and is named in `Bookpost-Ignored-Parameters`.
       parameters:
         - { name: status, in: query, schema: { $ref: '#/components/schemas/BookingStatus' } }
         - { name: resourceId, in: query, schema: { type: string, format: uuid } }
@@ -676,7 +693,7 @@ paths:
       operationId: assignRole
       tags: [Running a studio]
       summary: Grant or remove a role (operators)
-      description: A new or unconfirmed address gets an invitation to choose a password.
+      description: A new or unconfirmed address, or a member without a password, gets an invitation to choose one.
       requestBody:
         content: { application/json: { schema: { $ref: '#/components/schemas/RoleAssignment' } } }
       responses:
@@ -871,6 +888,7 @@ paths:
       security: []
       parameters:
         - { name: from, in: query, schema: { type: string, format: date } }
+        - { name: includeCancelled, in: query, description: Also list cancelled and closed classes, schema: { type: boolean } }
       responses:
         '200':
           description: OK
@@ -1075,7 +1093,7 @@ webhooks:
         - { name: webhook-signature, in: header, required: true, schema: { type: string } }
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
       responses:
-        '200': { description: Any 2xx status within 15 seconds accepts the event. Anything else is retried. }
+        '200': { description: Any 2xx status within 15 seconds accepts the event. Anything else is retried. `Retry-After` is obeyed for up to five minutes. }
 
 components:
   securitySchemes:
@@ -1089,7 +1107,7 @@ components:
     Id: { name: id, in: path, required: true, schema: { type: string, format: uuid } }
     ResourceId:
       { name: id, in: path, required: true, schema: { type: string }, example: 00000000-0000-4000-8000-000000000001 }
-    IfMatch: { name: If-Match, in: header, description: The `ETag` that the booking must still have, schema: { type: string } }
+    IfMatch: { name: If-Match, in: header, description: 'The `ETag` that the booking must still have, with or without `W/`', schema: { type: string } }
     IdempotencyKey:
       name: Idempotency-Key
       in: header
@@ -1195,6 +1213,12 @@ components:
         phone: { type: string, maxLength: 100, description: Visible only to staff and the member }
         locale: { $ref: '#/components/schemas/Locale' }
         timeZone: { $ref: '#/components/schemas/TimeZone' }
+        emailConfirmed: { $ref: '#/components/schemas/EmailConfirmed' }
+    EmailConfirmed:
+      type: boolean
+      description: Operators and the front desk send true if they have verified the address. A new member then gets no invitation.
+        An unconfirmed account loses its password, sessions and links, and its held booking goes ahead. Refused if false, with a
+        password, without an address, and for a staff account.
     Credentials:
       type: object
       required: [email, password]
@@ -1221,6 +1245,11 @@ components:
       writeOnly: true
       description: Staff act at the member's request. Her rules, limits and emails apply, but an unconfirmed address causes
         no hold. Staff must give `memberId` where the body has that field. It cannot be combined with `override`.
+    AllowOverlap:
+      type: boolean
+      writeOnly: true
+      description: If false, a booking or move that overlaps another of the member's bookings is refused with `already-booked`.
+        A repeat with the same `Idempotency-Key` still gets its booking. Defaults to true.
     Acceptance: { type: object, properties: { memberAsked: { $ref: '#/components/schemas/MemberAsked' } } }
     CalledOff:
       type: object
@@ -1363,6 +1392,7 @@ components:
         end: { $ref: '#/components/schemas/Time' }
         override: { $ref: '#/components/schemas/Override' }
         memberAsked: { $ref: '#/components/schemas/MemberAsked' }
+        allowOverlap: { $ref: '#/components/schemas/AllowOverlap' }
         free: { type: integer, readOnly: true, description: Remaining capacity }
     BookingStatus: { type: string, enum: [PENDING, CONFIRMED, FAILED, CANCELLED] }
     Booking:
@@ -1377,6 +1407,7 @@ components:
         memberId: { $ref: '#/components/schemas/Id', description: Operators and the front desk can book for others. }
         override: { $ref: '#/components/schemas/Override' }
         memberAsked: { $ref: '#/components/schemas/MemberAsked' }
+        allowOverlap: { $ref: '#/components/schemas/AllowOverlap' }
         note: { type: string, maxLength: 2000 }
         title: { type: string, deprecated: true, description: Alias of `note` }
         unit: { type: integer, readOnly: true, deprecated: true, description: Internal seat number; can change at any time }
@@ -1542,6 +1573,7 @@ components:
         email: { type: string }
         phone: { type: string }
         locale: { $ref: '#/components/schemas/Locale' }
+        emailConfirmed: { $ref: '#/components/schemas/EmailConfirmed' }
     Imported:
       type: object
       required: [created, updated, unchanged]
@@ -1655,7 +1687,8 @@ components:
         room: { type: string }
         free: { type: integer }
         waiting: { type: integer }
-        bookable: { type: boolean }
+        bookable: { type: boolean, description: "Whether the class takes bookings or, if `free` is 0, waitlist requests. For example, it is false while its teacher or room is in use" }
+        cancelled: { type: boolean, description: Absent unless it is true }
     Substitute:
       type: object
       required: [start, end]
