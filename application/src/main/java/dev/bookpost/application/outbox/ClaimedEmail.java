@@ -92,8 +92,8 @@ public final class ClaimedEmail {
     }
 
     /** See {@link ProviderAssignments.Choice}. */
-    boolean hasLiveKey() {
-        return choice.hasLiveKey();
+    boolean providerDeduplicates() {
+        return choice.providerDeduplicates();
     }
 
     String idempotencyKey() {

@@ -34,13 +34,14 @@ final class ProviderLanes {
         Providers.NamedGateway second = providers.fallback();
         primary = new ProviderLane(
                 providers.primary(),
-                setup.as(second == null ? FailurePolicy.ProviderRole.ONLY : FailurePolicy.ProviderRole.PRIMARY),
+                setup.withRole(second == null ? FailurePolicy.ProviderRole.ONLY : FailurePolicy.ProviderRole.PRIMARY),
                 settings,
                 observer,
                 clock);
         fallback = second == null
                 ? null
-                : new ProviderLane(second, setup.as(FailurePolicy.ProviderRole.FALLBACK), settings, observer, clock);
+                : new ProviderLane(
+                        second, setup.withRole(FailurePolicy.ProviderRole.FALLBACK), settings, observer, clock);
         all = fallback == null ? List.of(primary) : List.of(primary, fallback);
     }
 

@@ -135,19 +135,19 @@ public final class SendEmailUseCase {
         observer.attempted(outcome);
         if (gateway.captures(email.mail())) { // it uses none of the provider's rate
             pacer.onFinish(new NotStarted());
-            pacer.giveBack(transmission.turn());
+            pacer.returnTurn(transmission.turn());
             return new SendResult(email, policy.judgeCapture(email.mail(), outcome));
         }
-        pacer.waitFor(transmission.receipt().retryAfter());
+        pacer.obeyRetryAfter(transmission.receipt().retryAfter());
         FailurePolicy.Judgement judgement = policy.judge(new FailurePolicy.Attempted(
                 email.mail(),
                 transmission.sender(),
-                email.hasLiveKey(),
+                email.providerDeduplicates(),
                 outcome,
                 transmission.startedAt(),
                 email.now()));
         if (setsPace) {
-            pace(transmission, judgement.forPace());
+            pace(transmission, judgement.outcomeForPacer());
         }
         email.noteWait(judgement.mark());
         Mail decided = judgement.mail();
@@ -155,12 +155,12 @@ public final class SendEmailUseCase {
                 email, outcome instanceof Published published ? decided.publishedAt(published.position()) : decided);
     }
 
-    private void pace(Transmission transmission, SendOutcome forPace) {
+    private void pace(Transmission transmission, SendOutcome outcomeForPacer) {
         SendOutcome outcome = transmission.receipt().outcome();
 
-        pacer.onFinish(forPace);
+        pacer.onFinish(outcomeForPacer);
         if (!(outcome instanceof Delivered) && !(outcome instanceof Rejected rejected && rejected.uncertain())) {
-            pacer.giveBack(transmission.turn());
+            pacer.returnTurn(transmission.turn());
         }
     }
 
@@ -179,18 +179,18 @@ public final class SendEmailUseCase {
         return stoppedAt.isEmpty()
                 && !isPaused()
                 && email.lease().lastsAnother(settings.deadlineWithMargin())
-                && !policy.isOutdated(email.mail(), email.claimedAt());
+                && !policy.isAdmissionOutdated(email.mail(), email.claimedAt());
     }
 
     /** Whether nothing should be claimed or sent, because the provider has just failed or has asked for a pause. */
     boolean isPaused() {
-        return policy.isPaused() || pacer.isInLongWait();
+        return policy.isPaused() || pacer.isInLongRetryAfter();
     }
 
     /** Lets the next email try the provider at once. */
     void endPause() {
         policy.resume();
-        pacer.endWait();
+        pacer.endRetryAfter();
     }
 
     /** Whether the last attempt failed, so that the next one should probe with a single email. */

@@ -320,10 +320,10 @@ final class Promises {
         if (copies > 1 && !email.stored.progress().uncertain()) {
             return "An email was repeated without being marked as uncertain";
         }
-        boolean hasLiveKey = simulation.primary.hasKeys
+        boolean providerDeduplicates = simulation.primary.hasKeys
                 && !email.reached("fallback")
                 && age(email).toHours() < 23;
-        if (copies > (hasLiveKey ? 1 : 3 + crashes())) {
+        if (copies > (providerDeduplicates ? 1 : 3 + crashes())) {
             return "Retries end: an email was delivered too often";
         }
         return null;

@@ -10,11 +10,17 @@ import org.jspecify.annotations.NullMarked;
  * An email that a claim offers to a provider.
  *
  * @param log its attempts at this provider
- * @param hasLiveKey whether this provider would recognise a repeat of the email
+ * @param providerDeduplicates whether this provider would recognise a repeat of the email
  * @param canFailOver whether the email is allowed to take another provider, which works
  */
 @NullMarked
-record Candidate(Mail mail, String sender, AttemptLog log, Position position, boolean hasLiveKey, boolean canFailOver) {
+record Candidate(
+        Mail mail,
+        String sender,
+        AttemptLog log,
+        Position position,
+        boolean providerDeduplicates,
+        boolean canFailOver) {
 
     boolean isUntried() {
         return log.isEmpty();

@@ -18,7 +18,7 @@ record Diagnosis(FailedEmail email, Verdict verdict, boolean failsOnlyForSender,
         /** Only this one lets a refusal count. */
         OWN_FAULT,
         /** It may be the email's, but many recipients fail in a row. It does not count, and holds no other email. */
-        UNCLEAR,
+        MANY_RECIPIENTS,
         /** A rate limit, which a slower pace should solve. */
         TOO_FAST,
         /** Every email would fail, so the provider is paused. */

@@ -13,11 +13,13 @@ import org.jspecify.annotations.NullMarked;
  * @param earlier its earlier attempts that got the same reply code
  */
 @NullMarked
-record FailedEmail(Mail mail, String sender, String message, Failure failure, AttemptLog earlier) {
+record FailedEmail(Mail mail, String sender, String messageKey, Failure failure, AttemptLog sameCodeAttempts) {
 
     /** Returns when it first got this reply, as far as its log shows. */
     Instant failingSince() {
-        return earlier.isEmpty() ? mail.readAt() : earlier.attempts().getFirst().at();
+        return sameCodeAttempts.isEmpty()
+                ? mail.readAt()
+                : sameCodeAttempts.attempts().getFirst().at();
     }
 
     /** Returns how long before this failure something happened. */

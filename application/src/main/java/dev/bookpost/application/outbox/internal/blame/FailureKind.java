@@ -26,9 +26,9 @@ enum FailureKind {
     /** {@code 450 4.2.0 Greylisted}. The domain's rules excuse its first hour. */
     GREYLISTING(Cost.ATTEMPT, 5, Scope.EMAIL, Failover.NEVER),
     /** {@code 552 5.2.2 Mailbox full}. This and the next two make the email dead as soon as they count. */
-    RECIPIENT(Cost.ATTEMPT, Streak.LONGEST, Scope.SAME_REPLY, Failover.NEVER),
+    RECIPIENT(Cost.ATTEMPT, Streak.MAX_LENGTH, Scope.SAME_REPLY, Failover.NEVER),
     /** {@code 550 5.1.1 User unknown} */
-    MISSING_MAILBOX(Cost.ATTEMPT_IN_ANY_MODE, Streak.LONGEST, Scope.SAME_REPLY, Failover.NEVER),
+    MISSING_MAILBOX(Cost.ATTEMPT_IN_ANY_MODE, Streak.MAX_LENGTH, Scope.SAME_REPLY, Failover.NEVER),
     /** {@code 552 5.3.4 Message too big} */
     INVALID_MESSAGE(Cost.ATTEMPT_IN_ANY_MODE, Integer.MAX_VALUE, Scope.EMAIL, Failover.NEVER),
     /** The provider may have the email. Unless it would recognise a repeat, this counts whoever is at fault. */

@@ -10,32 +10,32 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ReplyHistory {
     private Instant seenAt = Instant.MIN;
-    private Instant overcomeAt = Instant.MIN;
-    private int timesOvercome;
-    private boolean isLasting;
+    private Instant acceptedOnRetryAt = Instant.MIN;
+    private int acceptedOnRetryCount;
+    private boolean hasPersistedForAMinute;
 
-    void onOvercome(Instant time) {
-        overcomeAt = time;
-        timesOvercome++;
-        isLasting = false;
+    void onAcceptedOnRetry(Instant time) {
+        acceptedOnRetryAt = time;
+        acceptedOnRetryCount++;
+        hasPersistedForAMinute = false;
     }
 
     /** Takes since when the email's sender has had nothing accepted. A reply that was not seen for an hour starts afresh. */
     void onReceived(FailedEmail email, Instant streakSince) {
         Instant hourAgo = email.mail().readAt().minus(Backoff.HOUR);
-        if (seenAt.isBefore(hourAgo) && overcomeAt.isBefore(hourAgo)) {
-            timesOvercome = 0;
-            isLasting = false;
+        if (seenAt.isBefore(hourAgo) && acceptedOnRetryAt.isBefore(hourAgo)) {
+            acceptedOnRetryCount = 0;
+            hasPersistedForAMinute = false;
         }
         seenAt = email.mail().readAt();
         Instant minuteAgo = seenAt.minus(Backoff.MINUTE);
-        isLasting |= overcomeAt.isBefore(minuteAgo)
+        hasPersistedForAMinute |= acceptedOnRetryAt.isBefore(minuteAgo)
                 && (email.failingSince().isBefore(minuteAgo) || streakSince.isBefore(minuteAgo));
     }
 
     /** Whether no email has overcome it for a minute. A limit per second or per minute would have let one through. */
-    boolean isLasting() {
-        return isLasting;
+    boolean hasPersistedForAMinute() {
+        return hasPersistedForAMinute;
     }
 
     /**
@@ -43,9 +43,9 @@ final class ReplyHistory {
      * excuse it only until the sender's emails have been accepted for a further minute.
      */
     boolean excuses(FailedEmail email, Instant acceptedAt) {
-        Instant minuteLater = overcomeAt.plus(Backoff.MINUTE);
-        return timesOvercome >= Streak.SEVERAL
+        Instant minuteLater = acceptedOnRetryAt.plus(Backoff.MINUTE);
+        return acceptedOnRetryCount >= Streak.SEVERAL
                 ? minuteLater.isAfter(email.failingSince())
-                : overcomeAt.isAfter(email.failingSince()) && minuteLater.isAfter(acceptedAt);
+                : acceptedOnRetryAt.isAfter(email.failingSince()) && minuteLater.isAfter(acceptedAt);
     }
 }

@@ -16,26 +16,26 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class SenderBreakers {
     /** For failures that any of the sender's emails may meet. */
-    private final Breaker all;
+    private final Breaker wholeSender;
 
     /** Emails that were queued after that one opened have their own probes, because the backlog may fail for its own reasons. */
     private final Breaker newEmails;
 
     /** For the emails whose last attempt got this reply code. */
-    private final Map<Integer, Breaker> byCode = new HashMap<>();
+    private final Map<Integer, Breaker> byReplyCode = new HashMap<>();
 
     /** When the emails that were lately held should return. */
     private final Map<UUID, Instant> heldUntil = Blame.recentlyUsed();
 
     private final LongSupplier clock;
-    private Instant allOpenedAt = Instant.MIN;
+    private Instant wholeSenderOpenedAt = Instant.MIN;
     private long failedAt;
     private long newestUntried = Long.MIN_VALUE;
     private boolean failsOnlyForSender;
 
     SenderBreakers(LongSupplier clock) {
         this.clock = clock;
-        all = new Breaker(clock);
+        wholeSender = new Breaker(clock);
         newEmails = new Breaker(clock);
     }
 
@@ -49,66 +49,67 @@ final class SenderBreakers {
         Failure failure = diagnosis.failure();
         Scope scope = diagnosis.heldScope();
         int code = failure.reply().code();
-        boolean leavesItsBreaker =
+        boolean leavesReplyBreaker =
                 !log.isEmpty() && (scope != Scope.SAME_REPLY || log.last().code() != code);
-        boolean closesItsOwn = leavesItsBreaker && byCode.remove(log.last().code()) != null;
+        boolean closesReplyBreaker =
+                leavesReplyBreaker && byReplyCode.remove(log.last().code()) != null;
         if (scope != Scope.EMAIL) {
             failedAt = clock.getAsLong();
         }
         if (scope == Scope.SENDER || scope == Scope.ACCOUNT) {
-            openAll(diagnosis.email(), probes);
-            return closesItsOwn;
+            openForWholeSender(diagnosis.email(), probes);
+            return closesReplyBreaker;
         }
         if (scope == Scope.SAME_REPLY) {
-            byCode.computeIfAbsent(code, absent -> new Breaker(clock)).open(failure, probes);
+            byReplyCode.computeIfAbsent(code, absent -> new Breaker(clock)).open(failure, probes);
         }
-        boolean closesAll = all.cause() != null;
-        all.close();
+        boolean closesWholeSender = wholeSender.cause() != null;
+        wholeSender.close();
         newEmails.close();
-        return closesAll || closesItsOwn;
+        return closesWholeSender || closesReplyBreaker;
     }
 
     /** Opens the breakers that hold any of the sender's emails. */
-    void openAll(FailedEmail email, Backoff probes) {
+    void openForWholeSender(FailedEmail email, Backoff probes) {
         Failure failure = email.failure();
-        Failure earlier = all.cause();
+        Failure earlier = wholeSender.cause();
         if (earlier == null || earlier.kind() != failure.kind()) {
-            allOpenedAt = email.mail().readAt();
+            wholeSenderOpenedAt = email.mail().readAt();
             newEmails.open(
                     failure,
                     failure.kind() == FailureKind.LOST_REPLY ? probes : Backoff.PAUSES); // MAIL is cheap to try
         }
-        all.open(failure, probes);
+        wholeSender.open(failure, probes);
         if (failure.kind() == FailureKind.LOST_REPLY) {
-            all.onProbe(); // while new emails probe, the backlog saves its attempts
+            wholeSender.onProbe(); // while new emails probe, the backlog saves its attempts
         }
     }
 
     /** Returns the breaker that is in the email's way, or null. Takes when an operator last asked to retry. */
     @Nullable
-    Breaker inWayOf(Candidate email, Instant resumedAt) {
-        Failure cause = all.cause();
+    Breaker breakerFor(Candidate email, Instant resumedAt) {
+        Failure cause = wholeSender.cause();
         if (cause == null) {
             // The operator may have repaired the problem for only some of the refused emails, so each gets a try.
-            boolean hasFreeTry = email.isUntried() || email.log().wasLastTriedBy(resumedAt);
-            return hasFreeTry ? null : byCode.get(email.log().last().code());
+            boolean hasFreeTry = email.isUntried() || email.log().wasLastTriedAtOrBefore(resumedAt);
+            return hasFreeTry ? null : byReplyCode.get(email.log().last().code());
         }
-        boolean isNew = email.isUntried() && email.mail().dueAt().isAfter(allOpenedAt);
+        boolean isNew = email.isUntried() && email.mail().dueAt().isAfter(wholeSenderOpenedAt);
         if (cause.kind() == FailureKind.LOST_REPLY) {
-            return isNew ? newEmails : all;
+            return isNew ? newEmails : wholeSender;
         }
         if (email.isBulk() || !email.isUntried()) { // so a newsletter takes no quota that a held reset is waiting for
-            return all;
+            return wholeSender;
         }
         if (cause.stage() == Stage.MESSAGE) {
             return null; // the limit may be on one recipient
         }
-        return isNew ? newEmails : all;
+        return isNew ? newEmails : wholeSender;
     }
 
     /** Whether its emails wait for a limit that other senders may share. */
     boolean waitsForAccount() {
-        Failure cause = all.cause();
+        Failure cause = wholeSender.cause();
         return cause != null && cause.scope() == Scope.ACCOUNT;
     }
 
@@ -122,7 +123,7 @@ final class SenderBreakers {
     }
 
     /** Whether a held email is back early, as when another process has had an email accepted. That is worth one probe. */
-    boolean takeEarlyReturn(Mail mail) {
+    boolean takeProbeIfWokenEarly(Mail mail) {
         boolean isEarly = mail.readAt().isBefore(heldUntil.getOrDefault(mail.id(), Instant.MIN));
         if (isEarly) {
             heldUntil.clear();
@@ -150,12 +151,12 @@ final class SenderBreakers {
     }
 
     boolean areClosed() {
-        return all.cause() == null && byCode.isEmpty();
+        return wholeSender.cause() == null && byReplyCode.isEmpty();
     }
 
     void resume() {
-        all.resume();
+        wholeSender.resume();
         newEmails.resume();
-        byCode.values().forEach(Breaker::resume);
+        byReplyCode.values().forEach(Breaker::resume);
     }
 }

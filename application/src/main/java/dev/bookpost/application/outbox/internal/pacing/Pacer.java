@@ -39,9 +39,9 @@ public final class Pacer {
     private static final long CONNECTION_PAUSE = SECOND / 10;
 
     /** Limits what a provider can ask for, so that one wrong header does not stop sending for a day. */
-    private static final Duration MAX_WAIT = Duration.ofMinutes(15);
+    private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(15);
     /** Claimed emails wait in memory through a shorter wait. */
-    private static final long LONG_WAIT = 2 * SECOND;
+    private static final long LONG_RETRY_AFTER = 2 * SECOND;
 
     private final double maxRate;
     private final LongSupplier clock;
@@ -56,7 +56,7 @@ public final class Pacer {
     private int connectionLimit = Integer.MAX_VALUE;
     private long connectionsLoweredAt;
     private long throttledAt;
-    private long waitEnds;
+    private long retryAfterEnds;
 
     /** Takes the configured limit in emails per second, which may be infinite, and a monotonic clock in nanoseconds. */
     public Pacer(double maxRate, LongSupplier clock) {
@@ -69,7 +69,7 @@ public final class Pacer {
         rateLoweredAt = longAgo;
         connectionsLoweredAt = longAgo;
         throttledAt = longAgo;
-        waitEnds = longAgo;
+        retryAfterEnds = longAgo;
     }
 
     /** Takes the next turn to send and returns 0, or returns how many nanoseconds remain until that turn. */
@@ -93,24 +93,24 @@ public final class Pacer {
 
     private long nextTurn() {
         long regular = lastStart + interval();
-        return waitEnds - regular > 0 ? waitEnds : regular;
+        return retryAfterEnds - regular > 0 ? retryAfterEnds : regular;
     }
 
     /** Gives no turn for this long, as the provider has asked with Retry-After. */
-    public synchronized void waitFor(Duration time) {
+    public synchronized void obeyRetryAfter(Duration time) {
         if (time.isPositive()) {
             long now = clock.getAsLong();
-            long nanos = (time.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : time).toNanos();
-            waitEnds = now + Math.max(nanos, waitEnds - now);
+            long nanos = (time.compareTo(MAX_RETRY_AFTER) > 0 ? MAX_RETRY_AFTER : time).toNanos();
+            retryAfterEnds = now + Math.max(nanos, retryAfterEnds - now);
         }
     }
 
-    public synchronized boolean isInLongWait() {
-        return waitEnds - clock.getAsLong() > LONG_WAIT;
+    public synchronized boolean isInLongRetryAfter() {
+        return retryAfterEnds - clock.getAsLong() > LONG_RETRY_AFTER;
     }
 
-    public synchronized void endWait() {
-        waitEnds = clock.getAsLong();
+    public synchronized void endRetryAfter() {
+        retryAfterEnds = clock.getAsLong();
     }
 
     /**
@@ -148,7 +148,7 @@ public final class Pacer {
     }
 
     /** Lets the next email have the turn of one that was not accepted, unless the rate is why it was not. */
-    public synchronized void giveBack(long turn) {
+    public synchronized void returnTurn(long turn) {
         if (turn == lastStart && !isRejecting()) {
             lastStart -= interval();
         }
@@ -215,7 +215,7 @@ public final class Pacer {
     }
 
     public synchronized boolean isThrottled() {
-        return clock.getAsLong() - throttledAt < FORGET_AFTER || isInLongWait();
+        return clock.getAsLong() - throttledAt < FORGET_AFTER || isInLongRetryAfter();
     }
 
     public synchronized double acceptedPerSecond() {

@@ -59,9 +59,9 @@ public final class ProviderAssignments {
      * What a claim decided for one email.
      *
      * @param movedFrom the assignment that an uncertain email has left for another provider
-     * @param hasLiveKey whether this attempt cannot cause a duplicate, and its provider would recognise the next
+     * @param providerDeduplicates whether this attempt cannot cause a duplicate, and its provider would recognise the next
      */
-    public record Choice(Assignment assignment, @Nullable Assignment movedFrom, boolean hasLiveKey) {}
+    public record Choice(Assignment assignment, @Nullable Assignment movedFrom, boolean providerDeduplicates) {}
 
     /** The provider that was asked last, and its answer. */
     private record Placement(Route route, Decision decision) {}
@@ -122,7 +122,9 @@ public final class ProviderAssignments {
         }
         Assignment next = hasRecords ? next(mail, before, placement.route()) : before;
         boolean isMoved = mail.progress().uncertain() && !next.equals(before);
-        chosen.put(mail.id(), new Choice(next, isMoved ? before : null, hasLiveKey(mail, before, placement.route())));
+        chosen.put(
+                mail.id(),
+                new Choice(next, isMoved ? before : null, providerDeduplicates(mail, before, placement.route())));
         // A first attempt without a fallback needs no record, so it costs no extra statement.
         if (!next.equals(stored) && (routes.size() > 1 || wasAttempted(mail))) {
             changed.put(mail.id(), next);
@@ -203,14 +205,15 @@ public final class ProviderAssignments {
 
     private Placement offer(Mail mail, Assignment before, Route route, boolean canFailOver) {
         return new Placement(
-                route, route.admit(mail, () -> positions.of(mail), hasLiveKey(mail, before, route), canFailOver));
+                route,
+                route.admit(mail, () -> positions.of(mail), providerDeduplicates(mail, before, route), canFailOver));
     }
 
     private Route otherThan(Route route) {
         return route.equals(routes.getFirst()) ? routes.getLast() : routes.getFirst();
     }
 
-    private static boolean hasLiveKey(Mail mail, Assignment before, Route route) {
+    private static boolean providerDeduplicates(Mail mail, Assignment before, Route route) {
         return route.recognisesRepeats()
                 && (!mail.progress().uncertain()
                         || (route.name().equals(before.provider())

@@ -38,7 +38,7 @@ class BackoffTest {
 
     @Test
     void probes_that_can_cause_a_duplicate_double_from_15_seconds_to_20_minutes() {
-        assertThat(delays(Backoff.RISKY_PROBES, 8)).containsExactly(15L, 30L, 60L, 120L, 240L, 480L, 960L, 1_200L);
+        assertThat(delays(Backoff.LOST_REPLY_PROBES, 8)).containsExactly(15L, 30L, 60L, 120L, 240L, 480L, 960L, 1_200L);
     }
 
     @Test

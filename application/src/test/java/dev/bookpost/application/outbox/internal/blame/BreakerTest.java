@@ -52,9 +52,9 @@ class BreakerTest {
 
     @Test
     void workers_that_meet_the_same_failure_do_not_put_off_the_probe() {
-        breaker.open(FAILURE, Backoff.RISKY_PROBES);
+        breaker.open(FAILURE, Backoff.LOST_REPLY_PROBES);
         seconds += 10;
-        breaker.open(FAILURE, Backoff.RISKY_PROBES);
+        breaker.open(FAILURE, Backoff.LOST_REPLY_PROBES);
 
         assertThat(breaker.timeToProbe()).hasSeconds(5);
     }
@@ -78,7 +78,7 @@ class BreakerTest {
                 .limit(8)
                 .forEach(wait -> assertThat(wait).isPositive());
 
-        breaker.open(FAILURE, Backoff.RISKY_PROBES);
+        breaker.open(FAILURE, Backoff.LOST_REPLY_PROBES);
 
         assertThat(breaker.timeToProbe()).hasSeconds(15);
     }

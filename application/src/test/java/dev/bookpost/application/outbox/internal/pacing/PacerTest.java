@@ -113,14 +113,14 @@ class PacerTest {
     @Test
     void retry_after_delays_the_next_turn_by_at_most_a_quarter_of_an_hour() {
         Pacer pacer = new Pacer(Double.POSITIVE_INFINITY, () -> now);
-        pacer.waitFor(Duration.ofSeconds(2));
-        pacer.waitFor(Duration.ofSeconds(1));
+        pacer.obeyRetryAfter(Duration.ofSeconds(2));
+        pacer.obeyRetryAfter(Duration.ofSeconds(1));
         assertThat(pacer.tryAcquire()).isEqualTo(2 * SECOND);
-        assertThat(pacer.isInLongWait()).isFalse();
+        assertThat(pacer.isInLongRetryAfter()).isFalse();
 
-        pacer.waitFor(Duration.ofSeconds(Long.MAX_VALUE));
+        pacer.obeyRetryAfter(Duration.ofSeconds(Long.MAX_VALUE));
         assertThat(pacer.tryAcquire()).isEqualTo(900 * SECOND);
-        assertThat(pacer.isInLongWait()).isTrue();
+        assertThat(pacer.isInLongRetryAfter()).isTrue();
         now += 900 * SECOND;
         assertThat(pacer.tryAcquire()).isZero();
     }

@@ -212,7 +212,7 @@ class FailureTableTest {
     }
 
     private void start(ProviderRole role, Duration retryFor) {
-        FailurePolicy.Setup setup = new FailurePolicy.Setup(OutboxOptions.DEFAULT.rules(), retryFor).as(role);
+        FailurePolicy.Setup setup = new FailurePolicy.Setup(OutboxOptions.DEFAULT.rules(), retryFor).withRole(role);
         policy = new FailurePolicy(
                 setup, mail -> mail, () -> Duration.between(Instant.EPOCH, now).toNanos());
     }
