@@ -7,11 +7,11 @@ import dev.bookpost.domain.outbox.WaitRepository.Position;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * An email that a claim offers to a provider.
+ * An email that is being claimed, with what {@link Holds} needs to decide whether it is sent.
  *
  * @param log its attempts at this provider
- * @param providerDeduplicates whether this provider would recognise a repeat of the email
- * @param canFailOver whether the email is allowed to take another provider, which works
+ * @param providerDeduplicates whether this provider would ignore a repeat of the email
+ * @param canFailOver whether the other provider is ready, and the email is allowed to use it
  */
 @NullMarked
 record Candidate(
@@ -30,7 +30,7 @@ record Candidate(
         return position.isBulk();
     }
 
-    /** Returns the mark with which it is held, and by which it is woken. */
+    /** Returns the mark to save if it is held: the cause that operators see, and the party with which it is woken. */
     WaitRepository.Wait mark(String cause) {
         return new WaitRepository.Wait(cause, HeldEmails.partyOf(sender, isBulk()));
     }

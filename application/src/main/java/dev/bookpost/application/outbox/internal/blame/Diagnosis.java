@@ -4,26 +4,33 @@ import dev.bookpost.application.outbox.internal.blame.FailureKind.Scope;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a failure means in view of what has happened to other emails.
+ * What {@link Blame} concludes about one failure.
  *
- * @param failsOnlyForSender whether the provider has accepted other senders' emails since this sender's began to fail
- * @param isOutage whether the provider has accepted nothing since such failures began
- * @param hasLasted whether that has gone on for half of {@code retry-delay}, which is too long for a run of spam
+ * <p>For example, the third {@code 554} in a row has the verdict {@code SHARED}, and is an outage. If emails still get
+ * that reply 30 seconds later, it has also lasted, and the provider is down.
+ *
+ * @param failsOnlyForSender whether this sender seems to be blocked: the failure is shared by its emails, while the
+ *     provider has accepted other senders'
+ * @param isOutage whether the failure is shared, and the provider has accepted nothing since the streak began
+ * @param hasLasted whether the streak began at least 30 seconds ago (half of {@code retry-delay})
  */
 @NullMarked
 record Diagnosis(FailedEmail email, Verdict verdict, boolean failsOnlyForSender, boolean isOutage, boolean hasLasted) {
 
     /** Whose problem it is. */
     enum Verdict {
-        /** Only this one lets a refusal count. */
+        /** The email's, as when it looks like spam. This is the only verdict with which a refusal counts. */
         OWN_FAULT,
-        /** It may be the email's, but many recipients fail in a row. It does not count, and holds no other email. */
+        /**
+         * Perhaps the email's, but many recipients in a row are being refused. It does not count, and holds no other
+         * email.
+         */
         MANY_RECIPIENTS,
-        /** A rate limit, which a slower pace should solve. */
+        /** A rate limit. The email is due again at once, and the pacer slows sending. */
         TOO_FAST,
-        /** Every email would fail, so the provider is paused. */
+        /** The provider's. Every email would fail, so it is paused. */
         PROVIDER,
-        /** Some other emails would fail too, so they are held. */
+        /** That of a group of emails, such as one sender's. A breaker holds those in the failure's {@link Scope}. */
         SHARED
     }
 
@@ -40,7 +47,7 @@ record Diagnosis(FailedEmail email, Verdict verdict, boolean failsOnlyForSender,
         return verdict == Verdict.SHARED ? failure().scope() : Scope.EMAIL;
     }
 
-    /** Whether emails should take the fallback. */
+    /** Whether this outage should move emails to the fallback. A pause does that too; see {@link Health}. */
     boolean isDown() {
         return switch (failure().failover()) {
             case AT_ONCE -> isOutage;

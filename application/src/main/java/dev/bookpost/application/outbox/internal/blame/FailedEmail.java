@@ -6,16 +6,17 @@ import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * An email whose attempt has just failed.
+ * An email whose attempt has just failed, with what {@link Blame} needs to judge it.
  *
- * @param mail as if it had been read when the attempt ended
- * @param message the same for the copies of one message, which together are only one piece of evidence
- * @param earlier its earlier attempts that got the same reply code
+ * @param mail its {@code readAt} is the time of the failure
+ * @param messageKey identifies it in a streak. A message to three recipients is three emails, which share this key if
+ *     they fail after the message: one piece of spam must not look like a streak of three
+ * @param sameCodeAttempts its earlier attempts at this provider that got the same reply code
  */
 @NullMarked
 record FailedEmail(Mail mail, String sender, String messageKey, Failure failure, AttemptLog sameCodeAttempts) {
 
-    /** Returns when it first got this reply, as far as its log shows. */
+    /** Returns when it first got this reply code, as far as its log goes back. */
     Instant failingSince() {
         return sameCodeAttempts.isEmpty()
                 ? mail.readAt()

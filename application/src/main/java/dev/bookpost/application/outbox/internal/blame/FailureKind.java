@@ -2,10 +2,18 @@ package dev.bookpost.application.outbox.internal.blame;
 
 import org.jspecify.annotations.NullMarked;
 
-/** The table of failures. The delivery guide has the same table, and a test compares the two. */
+/**
+ * The kinds of failure, and how each is treated.
+ *
+ * <p>For example, the row {@link #UNKNOWN} says this about {@code 554 Transaction failed}. If the email is at fault, it
+ * loses an attempt. If three messages in a row get the reply, they are not at fault. The sender's emails that have got
+ * a 554 then wait, and move to the fallback if the failure lasts.
+ *
+ * <p>{@code FailureTableTest} compares the rows with the tables in docs/operating/delivery.md and docs/failover.md.
+ */
 @NullMarked
 enum FailureKind {
-    /** No connection, or an API that is down. */
+    /** No connection, {@code 421} as the greeting, or an API that is down. */
     UNAVAILABLE(Cost.NOTHING, 1, Scope.ACCOUNT, Failover.AT_ONCE),
     /** {@code 535 Bad credentials} */
     LOGIN(Cost.NOTHING, 1, Scope.PROVIDER, Failover.AT_ONCE),
@@ -17,57 +25,83 @@ enum FailureKind {
     SENDER(Cost.TIME, 1, Scope.SAME_REPLY, Failover.NEVER),
     /** Any other failure at MAIL, where the server has seen only the sender. */
     UNKNOWN_AT_MAIL(Cost.TIME, 1, Scope.SENDER, Failover.IF_IT_LASTS),
-    /** The server blames itself: {@code 421 4.3.0 Temporary system problem} */
+    /** A reply in which the server blames itself, such as {@code 421 4.3.0 Temporary system problem}. */
     SERVER_ERROR(Cost.ATTEMPT, 1, Scope.SAME_REPLY, Failover.IF_IT_LASTS),
     /** {@code 554 Transaction failed}, or a connection that breaks during the message. */
     UNKNOWN(Cost.ATTEMPT, Streak.SEVERAL, Scope.SAME_REPLY, Failover.IF_IT_LASTS),
-    /** {@code 554 Relay access denied}. A fallback would only bounce a recipient whom the primary refuses. */
+    /**
+     * {@code 554 Relay access denied} at RCPT. It never fails over: if the recipient is the problem, a fallback would
+     * accept the email and then bounce it.
+     */
     UNKNOWN_AT_RCPT(Cost.ATTEMPT, 5, Scope.SAME_REPLY, Failover.NEVER),
-    /** {@code 450 4.2.0 Greylisted}. The domain's rules excuse its first hour. */
+    /** {@code 450 4.2.0 Greylisted}. {@code MailRules} does not count it during its first hour. */
     GREYLISTING(Cost.ATTEMPT, 5, Scope.EMAIL, Failover.NEVER),
-    /** {@code 552 5.2.2 Mailbox full}. This and the next two make the email dead as soon as they count. */
+    /** {@code 552 5.2.2 Mailbox full}. This and the next two are final: if one counts, the email is dead at once. */
     RECIPIENT(Cost.ATTEMPT, Streak.MAX_LENGTH, Scope.SAME_REPLY, Failover.NEVER),
     /** {@code 550 5.1.1 User unknown} */
     MISSING_MAILBOX(Cost.ATTEMPT_IN_ANY_MODE, Streak.MAX_LENGTH, Scope.SAME_REPLY, Failover.NEVER),
     /** {@code 552 5.3.4 Message too big} */
     INVALID_MESSAGE(Cost.ATTEMPT_IN_ANY_MODE, Integer.MAX_VALUE, Scope.EMAIL, Failover.NEVER),
-    /** The provider may have the email. Unless it would recognise a repeat, this counts whoever is at fault. */
+    /**
+     * No reply after the whole message, so the provider may have the email. It counts whoever is at fault, which limits
+     * the duplicates. {@link Retries} makes an exception for a provider that deduplicates.
+     */
     LOST_REPLY(Cost.ATTEMPT_IN_ANY_MODE, 1, Scope.SENDER, Failover.IF_IT_LASTS);
 
-    /** What the failure costs an email that is at fault. One that is not at fault loses at most time. */
+    /**
+     * What the failure costs an email that is at fault. An email that is not at fault keeps its attempts, unless the
+     * reply was lost.
+     */
     enum Cost {
-        /** Like {@link #TIME}, but an email that is not at fault waits without a limit. */
+        /**
+         * An email that is not at fault waits without a limit, as during a quota. One that is, as when only its
+         * recipient is over a limit, is treated as with {@link #TIME}.
+         */
         NOTHING,
-        /** The email is given up after three days, or after {@code retry-for}. */
+        /** No attempt, but the email is given up after three days, at fault or not. */
         TIME,
-        /** One of its three attempts. With {@code retry-for}, only time. */
+        /** One of its three attempts. With {@code retry-for}, it is treated as with {@link #TIME}. */
         ATTEMPT,
+        /** One of its three attempts, even with {@code retry-for}. */
         ATTEMPT_IN_ANY_MODE
     }
 
-    /** Which emails wait if the failure is not the email's own fault. See {@link Failure#scope} for the stages. */
+    /**
+     * Which emails wait if the failure is not the email's own fault. {@link Failure#scope} adjusts it to the SMTP
+     * command that failed.
+     */
     enum Scope {
-        /** No others. */
+        /** Only the email that failed. */
         EMAIL,
-        /** Those of its sender whose last attempt got the same reply code. */
+        /** The sender's emails whose last attempt got the same reply code. Untried emails are still sent. */
         SAME_REPLY,
+        /** All of the sender's emails. */
         SENDER,
-        /** All of them for a minute. The limit may be on one party, so after that untried emails get their try. */
+        /**
+         * Every email for the first minute, by a pause. After that it is like {@link #SENDER}, because a limit that
+         * sounds like the account's may apply to only one sender or recipient.
+         */
         ACCOUNT,
+        /** Every email, by a pause, for as long as the failure lasts. */
         PROVIDER
     }
 
     /** When emails move to the fallback, if the primary accepts none. */
     enum Failover {
         AT_ONCE,
-        /** After half of {@code retry-delay}. A run of spam must not reach the second account. */
+        /**
+         * After 30 seconds (half of {@code retry-delay}). The refused emails may just be a run of spam, which must not
+         * be sent through the second account too.
+         */
         IF_IT_LASTS,
         NEVER
     }
 
     final Cost cost;
 
-    /** When this many messages in a row fail in this way, it is not taken for their own fault. */
+    /**
+     * The length of the streak at which the emails are no longer taken to be at fault. With 1, even the first is not.
+     */
     final int inARow;
 
     final Scope scope;

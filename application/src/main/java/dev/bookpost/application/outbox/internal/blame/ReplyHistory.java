@@ -4,8 +4,12 @@ import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What became of the emails that got one reply. A spam filter refuses an email every time, so a reply after which emails are
- * accepted is about something else. We say that such an email has overcome the reply. Not thread-safe.
+ * Remembers whether the emails that got one reply were accepted on retry, which shows what an unknown reply means. Not
+ * thread-safe.
+ *
+ * <p>For example, a server answers {@code 451 Not now} to every email after the tenth in a second, and accepts the same
+ * emails a moment later. A spam filter would refuse them every time, so this reply is not about the emails. It does not
+ * count, and is treated as a rate limit.
  */
 @NullMarked
 final class ReplyHistory {
@@ -20,7 +24,11 @@ final class ReplyHistory {
         hasPersistedForAMinute = false;
     }
 
-    /** Takes since when the email's sender has had nothing accepted. A reply that was not seen for an hour starts afresh. */
+    /**
+     * Records that an email got the reply. If the reply has not occurred for an hour, its history is forgotten first.
+     *
+     * @param streakSince when the streak of the email's sender began
+     */
     void onReceived(FailedEmail email, Instant streakSince) {
         Instant hourAgo = email.mail().readAt().minus(Backoff.HOUR);
         if (seenAt.isBefore(hourAgo) && acceptedOnRetryAt.isBefore(hourAgo)) {
@@ -33,14 +41,22 @@ final class ReplyHistory {
                 && (email.failingSince().isBefore(minuteAgo) || streakSince.isBefore(minuteAgo));
     }
 
-    /** Whether no email has overcome it for a minute. A limit per second or per minute would have let one through. */
+    /**
+     * Whether the reply has gone on for a minute without any email being accepted on retry. A limit per second or per
+     * minute would have let one through by then, so this is something longer, such as a daily quota.
+     */
     boolean hasPersistedForAMinute() {
         return hasPersistedForAMinute;
     }
 
     /**
-     * Whether other emails have overcome the reply while this one was getting it. One or two may have been lucky, so they
-     * excuse it only until the sender's emails have been accepted for a further minute.
+     * Whether other emails' acceptance on retry shows that this email is not at fault for the reply.
+     *
+     * <p>Three such emails establish a pattern, which excuses any email that began to fail up to a minute after the
+     * latest. One or two may have been lucky. They excuse only an email that was already failing, and only until its
+     * sender has an email accepted a minute or more later.
+     *
+     * @param acceptedAt when the email's sender last had an email accepted
      */
     boolean excuses(FailedEmail email, Instant acceptedAt) {
         Instant minuteLater = acceptedOnRetryAt.plus(Backoff.MINUTE);

@@ -12,19 +12,33 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The breakers of one sender, which has had nothing accepted since they opened. Not thread-safe. */
+/**
+ * The breakers of one sender, which decide which of its emails are held. {@link Holds} discards them when one of the
+ * sender's emails is accepted. Not thread-safe.
+ *
+ * <p>For example, {@code 550 Sender blocked} at MAIL would meet any of the sender's emails, so {@link #wholeSender}
+ * holds them all. But {@code 554} after the message may be about the contents, so a breaker in {@link #byReplyCode}
+ * holds only the emails that have already got a 554.
+ */
 @NullMarked
 final class SenderBreakers {
-    /** For failures that any of the sender's emails may meet. */
+    /** Opens at a failure that any of the sender's emails may meet: a refusal at MAIL, a quota or a lost reply. */
     private final Breaker wholeSender;
 
-    /** Emails that were queued after that one opened have their own probes, because the backlog may fail for its own reasons. */
+    /**
+     * Takes the place of {@link #wholeSender} for untried emails that were queued after it opened, so that they have
+     * probes of their own. A new password reset then need not wait for the slow probes of an old backlog, which may be
+     * failing for its own reasons.
+     */
     private final Breaker newEmails;
 
-    /** For the emails whose last attempt got this reply code. */
+    /** Each holds the emails whose last attempt got its reply code. */
     private final Map<Integer, Breaker> byReplyCode = new HashMap<>();
 
-    /** When the emails that were lately held should return. */
+    /**
+     * When each recently held email should return, by which {@link #takeProbeIfWokenEarly} recognises one that is
+     * early.
+     */
     private final Map<UUID, Instant> heldUntil = Blame.recentlyUsed();
 
     private final LongSupplier clock;
@@ -40,10 +54,12 @@ final class SenderBreakers {
     }
 
     /**
-     * Opens the breaker for a shared failure. A breaker stays open only while its emails keep failing in its way.
+     * Opens the breaker for a shared failure, and closes those that the failure shows to be over. For example, an email
+     * was held for a refusal at MAIL, and its probe now gets {@code 550 User unknown} at RCPT. MAIL works again, so
+     * {@link #wholeSender} closes.
      *
      * @param log the email's attempts before this one
-     * @return whether a breaker has closed
+     * @return whether a breaker has closed, so that held emails should be woken
      */
     boolean onFailure(Diagnosis diagnosis, AttemptLog log, Backoff probes) {
         Failure failure = diagnosis.failure();
@@ -69,28 +85,35 @@ final class SenderBreakers {
         return closesWholeSender || closesReplyBreaker;
     }
 
-    /** Opens the breakers that hold any of the sender's emails. */
+    /** Opens {@link #wholeSender} and {@link #newEmails}, or keeps them open. */
     void openForWholeSender(FailedEmail email, Backoff probes) {
         Failure failure = email.failure();
         Failure earlier = wholeSender.cause();
         if (earlier == null || earlier.kind() != failure.kind()) {
             wholeSenderOpenedAt = email.mail().readAt();
-            newEmails.open(
-                    failure,
-                    failure.kind() == FailureKind.LOST_REPLY ? probes : Backoff.PAUSES); // MAIL is cheap to try
+            // New emails probe at least once a minute. A probe that is refused at MAIL sends no message and uses no
+            // attempt, so it costs little. One that loses its reply can cause a duplicate, so those stay far apart.
+            newEmails.open(failure, failure.kind() == FailureKind.LOST_REPLY ? probes : Backoff.PAUSES);
         }
         wholeSender.open(failure, probes);
         if (failure.kind() == FailureKind.LOST_REPLY) {
-            wholeSender.onProbe(); // while new emails probe, the backlog saves its attempts
+            // Any lost reply postpones the backlog's probe. While new emails keep testing the provider, older ones need
+            // not spend attempts on it.
+            wholeSender.onProbe();
         }
     }
 
-    /** Returns the breaker that is in the email's way, or null. Takes when an operator last asked to retry. */
+    /**
+     * Returns the breaker that applies to the email, or null if it may be sent.
+     *
+     * @param resumedAt when an operator last chose Retry now
+     */
     @Nullable
     Breaker breakerFor(Candidate email, Instant resumedAt) {
         Failure cause = wholeSender.cause();
         if (cause == null) {
-            // The operator may have repaired the problem for only some of the refused emails, so each gets a try.
+            // Only the breakers for reply codes are open, and they hold no untried email. After Retry now, each refused
+            // email gets a try too, because the operator may have fixed the problem for only some.
             boolean hasFreeTry = email.isUntried() || email.log().wasLastTriedAtOrBefore(resumedAt);
             return hasFreeTry ? null : byReplyCode.get(email.log().last().code());
         }
@@ -98,16 +121,21 @@ final class SenderBreakers {
         if (cause.kind() == FailureKind.LOST_REPLY) {
             return isNew ? newEmails : wholeSender;
         }
-        if (email.isBulk() || !email.isUntried()) { // so a newsletter takes no quota that a held reset is waiting for
+        // A bulk email gets no first try out of turn, or a newsletter could use up the quota that a held reset waits
+        // for.
+        if (email.isBulk() || !email.isUntried()) {
             return wholeSender;
         }
         if (cause.stage() == Stage.MESSAGE) {
-            return null; // the limit may be on one recipient
+            // A quota that is reported after the message may apply to one recipient, so each urgent email gets one try.
+            return null;
         }
         return isNew ? newEmails : wholeSender;
     }
 
-    /** Whether its emails wait for a limit that other senders may share. */
+    /**
+     * Whether the sender's emails are held for a limit on the account, such as a quota, which other senders may share.
+     */
     boolean waitsForAccount() {
         Failure cause = wholeSender.cause();
         return cause != null && cause.scope() == Scope.ACCOUNT;
@@ -122,7 +150,11 @@ final class SenderBreakers {
         heldUntil.put(mail.id(), mail.readAt().plus(delay));
     }
 
-    /** Whether a held email is back early, as when another process has had an email accepted. That is worth one probe. */
+    /**
+     * Whether the email has returned before its time, which earns it a probe out of turn. It was probably woken because
+     * another process had an email accepted, so the failure may be over. Only the first of the woken emails gets that
+     * probe.
+     */
     boolean takeProbeIfWokenEarly(Mail mail) {
         boolean isEarly = mail.readAt().isBefore(heldUntil.getOrDefault(mail.id(), Instant.MIN));
         if (isEarly) {
@@ -131,7 +163,7 @@ final class SenderBreakers {
         return isEarly;
     }
 
-    /** Remembers the newest untried email, and returns whether it is this one. */
+    /** Returns whether this is the most recently queued of the untried emails seen so far, and remembers it if so. */
     boolean noteIfNewest(Candidate email) {
         if (email.isUntried()) {
             newestUntried = Math.max(newestUntried, email.position().sequence());
@@ -139,7 +171,10 @@ final class SenderBreakers {
         return email.isUntried() && email.position().sequence() == newestUntried;
     }
 
-    /** Notes that other senders' emails are accepted, and returns whether that is news. */
+    /**
+     * Records that other senders' emails are being accepted, and returns true the first time, so that it is logged
+     * once.
+     */
     boolean noteOtherSendersAccepted() {
         boolean isNews = !failsOnlyForSender;
         failsOnlyForSender = true;

@@ -11,15 +11,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Learns how fast, and over how many connections, the mail server accepts emails from this process. A rate limit halves
- * the rate, and every accepted email raises it a little. Replies to RCPT are ignored, because a stranger's domain can
- * dictate them.
+ * Learns how fast, and over how many connections, a provider accepts emails from this process. It is thread-safe.
  *
- * <p>A limiter shared by all processes would add a contended row to every claim, and each of them sees the provider's
- * rejections anyway.
+ * <p>For example, sending starts without a limit. The server accepts 14 emails in a second, and then answers
+ * {@code 454 Throttling failure}. The rate drops to those 14 a second, or to half of what it was if that is lower. Each
+ * accepted email raises it a little, until the next refusal lowers it again. After 30 seconds without one, the limit is
+ * forgotten.
  *
- * <p>When the server reports too many connections, the process uses one fewer. It then tries one more every ten
- * seconds.
+ * <p>When the server reports too many connections, the process uses one fewer, and tries one more every ten seconds.
+ * Replies to RCPT are ignored, because they may come from a recipient's server, which could then slow all our sending.
+ *
+ * <p>Each process has its own pacer. A shared one would add a contended row to every claim, and each process sees the
+ * provider's refusals anyway.
  */
 @NullMarked
 public final class Pacer {
@@ -29,7 +32,7 @@ public final class Pacer {
     private static final long FIRST_RETRY = SECOND / 5;
     private static final long SLOWEST_RETRY = 5 * SECOND;
 
-    /** Per accepted email. At any speed, a halved rate is back after about a second without a rejection. */
+    /** Emails a second, added for each accepted email. At any speed, that doubles the rate in about a second. */
     private static final double RATE_INCREASE = 0.7;
 
     private static final long FORGET_AFTER = 30 * SECOND;
@@ -38,9 +41,9 @@ public final class Pacer {
     /** Time for the server to notice that a refused connection has closed. */
     private static final long CONNECTION_PAUSE = SECOND / 10;
 
-    /** Limits what a provider can ask for, so that one wrong header does not stop sending for a day. */
+    /** Caps a provider's Retry-After, so that one wrong header does not stop sending for a day. */
     private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(15);
-    /** Claimed emails wait in memory through a shorter wait. */
+    /** Claimed emails wait in memory through a Retry-After up to this long. A longer one pauses the provider. */
     private static final long LONG_RETRY_AFTER = 2 * SECOND;
 
     private final double maxRate;
@@ -58,7 +61,12 @@ public final class Pacer {
     private long throttledAt;
     private long retryAfterEnds;
 
-    /** Takes the configured limit in emails per second, which may be infinite, and a monotonic clock in nanoseconds. */
+    /**
+     * Creates a pacer that has met no limit.
+     *
+     * @param maxRate the setting {@code max-per-second}, or infinity
+     * @param clock monotonic, in nanoseconds
+     */
     public Pacer(double maxRate, LongSupplier clock) {
         this.maxRate = maxRate;
         this.clock = clock;
@@ -86,7 +94,7 @@ public final class Pacer {
         return Math.max(0, Math.max(nextTurn() - now, connectionsLoweredAt + CONNECTION_PAUSE - now));
     }
 
-    /** Whether the next turn to send is still in the future. */
+    /** Whether the rate or a Retry-After puts the next turn in the future, which explains why nothing is being sent. */
     public synchronized boolean isTurnPending() {
         return nextTurn() - clock.getAsLong() > 0;
     }
@@ -96,7 +104,7 @@ public final class Pacer {
         return retryAfterEnds - regular > 0 ? retryAfterEnds : regular;
     }
 
-    /** Gives no turn for this long, as the provider has asked with Retry-After. */
+    /** Gives no turn for the time that the provider asked for in a Retry-After header. */
     public synchronized void obeyRetryAfter(Duration time) {
         if (time.isPositive()) {
             long now = clock.getAsLong();
@@ -114,8 +122,12 @@ public final class Pacer {
     }
 
     /**
-     * A rejected email uses up no allowance. The next try keeps the regular distance from the last accepted email, and
-     * further tries back off until one is accepted.
+     * Returns the nanoseconds from the start of the last send to the next turn. Usually that follows from the rate.
+     *
+     * <p>It differs while the server is refusing, because a refused email uses none of the server's allowance. At one
+     * email a second, if an email is accepted at 0.0 s and the next is refused at 0.1 s, the next turn is at 1.0 s and
+     * not 1.1 s. If that is refused too, further turns are a quarter of the refusals' duration apart, up to five
+     * seconds.
      */
     private long interval() {
         long regular = (long) (SECOND / rate());
@@ -125,18 +137,21 @@ public final class Pacer {
         long rejectingFor = rejectedAt - rejectingSince.getAsLong();
         long retry = Math.clamp(rejectingFor / 4, Math.min(regular, FIRST_RETRY), SLOWEST_RETRY);
         long untilRegularTurn = acceptedAt + regular - lastStart;
-        if (untilRegularTurn > 0) { // the rejected send was too early for the lowered rate
+        if (untilRegularTurn > 0) { // the refused send came before its turn at the lowered rate
             retry = untilRegularTurn;
         }
         return Math.max(retry, (long) (SECOND / maxRate));
     }
 
-    /** Only rate limit replies keep this up. Bad addresses are not accepted either, but say nothing about the limit. */
+    /**
+     * Whether a rate limit has refused an email in the last 30 seconds, with none accepted since. Other refusals, such
+     * as a bad address, neither start nor extend this, because they say nothing about the limit.
+     */
     private boolean isRejecting() {
         return rejectingSince.isPresent() && clock.getAsLong() - rejectedAt < FORGET_AFTER;
     }
 
-    /** Returns the turn that the send is using. */
+    /** Counts a send as in flight, and returns its turn, which {@link #returnTurn} takes. */
     public synchronized long onStart() {
         inFlight++;
         return lastStart;
@@ -147,13 +162,21 @@ public final class Pacer {
         inFlight = Math.min(inFlight, most);
     }
 
-    /** Lets the next email have the turn of one that was not accepted, unless the rate is why it was not. */
+    /**
+     * Gives the turn of an email that was not accepted to the next email. At one email a second, ten bad addresses
+     * would otherwise delay the good ones by ten seconds. It does nothing while a rate limit is refusing emails, or if
+     * another send has started since.
+     */
     public synchronized void returnTurn(long turn) {
         if (turn == lastStart && !isRejecting()) {
             lastStart -= interval();
         }
     }
 
+    /**
+     * Ends a send, and adjusts the limits: an acceptance raises the rate, and a rate or connection limit lowers the
+     * rate or the connections.
+     */
     public synchronized void onFinish(SendOutcome outcome) {
         long now = clock.getAsLong();
         if (outcome instanceof Delivered) {
@@ -171,7 +194,10 @@ public final class Pacer {
         inFlight--;
     }
 
-    /** Notes that a backlog is waiting for its turn, which counts as throttling under a configured limit too. */
+    /**
+     * Records that emails are queueing for their turns. Operators then see the provider as throttled, even if the cause
+     * is {@code max-per-second} and nothing was refused.
+     */
     public synchronized void onBacklog() {
         throttledAt = clock.getAsLong();
     }
@@ -183,9 +209,10 @@ public final class Pacer {
         rejectedAt = now;
         throttledAt = now;
         if (now - rateLoweredAt < SECOND) {
-            return; // several workers hit the same limit
+            return; // sends that ran together have met the same limit, so it is lowered only once
         }
-        // Half of an unlimited rate is still unlimited, so also go no faster than the server just allowed.
+        // Half of an unlimited rate is still unlimited, so the new rate is also at most what the server accepted in the
+        // last second.
         double allowed = accepted.countInLastSecond(now);
         rate = Math.min(maxRate, Math.max(MIN_RATE, Math.min(rate() / 2, allowed)));
         rateLoweredAt = now;
@@ -197,7 +224,8 @@ public final class Pacer {
             return;
         }
         if (connectionLimit() == 1) {
-            lowerRate(now); // other processes are using up the account's connections
+            // Even one connection is too many, so other processes are using them up. Only sending less often can help.
+            lowerRate(now);
         }
         connectionLimit = Math.max(1, Math.min(connectionLimit(), inFlight) - 1);
         connectionsLoweredAt = now;
@@ -214,6 +242,10 @@ public final class Pacer {
         return clock.getAsLong() - rateLoweredAt > FORGET_AFTER ? maxRate : rate;
     }
 
+    /**
+     * Whether operators should see the provider as throttled: a limit has delayed emails in the last 30 seconds, or a
+     * long Retry-After is running.
+     */
     public synchronized boolean isThrottled() {
         return clock.getAsLong() - throttledAt < FORGET_AFTER || isInLongRetryAfter();
     }

@@ -5,7 +5,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
-/** Counts the events of the last minute, in tenths of a second. It is not thread-safe. */
+/**
+ * Counts the emails that were accepted in the last minute, in ticks of a tenth of a second. Its times are a monotonic
+ * clock's nanoseconds. Not thread-safe.
+ */
 @NullMarked
 final class RateMeter {
 
@@ -30,7 +33,10 @@ final class RateMeter {
                 .sum();
     }
 
-    /** Returns the average since the first event of the last minute. */
+    /**
+     * Returns the average rate since the first email of the last minute. For example, 50 emails in the last five
+     * seconds, after an idle hour, are ten a second.
+     */
     double perSecond(long now) {
         long tick = now / TICK_NANOS;
         forgetBefore(tick - WINDOW_TICKS);

@@ -4,10 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** An inclusive range of party numbers. */
+/**
+ * An inclusive range of party numbers, whose emails one query wakes. For example, 0 to {@code FIRST_BULK - 1} covers
+ * every sender's urgent emails.
+ */
 @NullMarked
 record Parties(int first, int last) {
-    /** The parties of bulk emails come after all others. */
+    /** A sender's bulk party is its urgent party plus this, so all bulk parties come after the others. */
     static final int FIRST_BULK = 1 << 30;
 
     static Parties only(int party) {
@@ -18,6 +21,7 @@ record Parties(int first, int last) {
         return first <= party && party <= last;
     }
 
+    /** Returns the ranges on either side of a party that is in this range. */
     List<Parties> without(int party) {
         List<Parties> rest = new ArrayList<>();
         if (first < party) {

@@ -7,13 +7,22 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Keeps three held emails awake to probe, and lets the others sleep. Not thread-safe. */
+/**
+ * Decides when each held email of one party comes back. Three stay awake to probe, and the others sleep. Not
+ * thread-safe.
+ *
+ * <p>For example, if the next probe is in a minute, the first three emails are put back for a minute. The fourth sleeps
+ * for 6 minutes, the fifth for 11, and so on, up to an hour.
+ */
 @NullMarked
 final class SleepSchedule {
     private static final int AWAKE = 3;
     private static final Duration LONGEST_SLEEP = Duration.ofHours(1);
 
-    /** Sleeping emails come back one by one, so that a recovery is noticed even if all the probes fail for their own reasons. */
+    /**
+     * Sleeping emails come back one by one, and get their chance to probe. Otherwise, three awake emails that are
+     * always refused as spam would hide a recovery for an hour.
+     */
     private static final Duration SLEEPERS_APART = Duration.ofMinutes(5);
 
     private final List<Instant> awakeUntil = new ArrayList<>();

@@ -6,12 +6,20 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** The parties whose emails should be woken, a batch in each round. Not thread-safe. */
+/**
+ * The parties whose emails should be woken. A round, which is one claim by the dispatcher, wakes one batch of each. Not
+ * thread-safe.
+ *
+ * <p>For example, a probe is accepted while 500 emails of its party sleep. The next round takes the request, wakes 20
+ * emails, and carries the request over because the batch was full. That repeats until a batch is not full, or one of
+ * the emails is held again, which removes the request.
+ */
 @NullMarked
 final class WakeRequests {
     /**
-     * Waking pauses this many rounds after the latest request for any party, such as an acceptance makes. Otherwise it might never
-     * end, because another dispatcher may be putting the woken emails back.
+     * Waking stops this many rounds after the latest request for any party. Each woken email that is accepted renews
+     * the request, so waking goes on while it helps. Without this limit it might never end, because another dispatcher
+     * may be putting the woken emails back.
      */
     private static final int ROUNDS_PER_REQUEST = 5;
 
@@ -19,8 +27,8 @@ final class WakeRequests {
     private int roundsLeft;
 
     /**
-     * Asks for every party, because a new process knows of no failure, and its settings may have fixed one. Bulk parties have their
-     * own range, so that they stay last when {@link #remove} splits the other.
+     * Starts with a request for every party, because a restart may have fixed the failure, as with a corrected
+     * password. Bulk parties have their own range, so that they stay last when {@link #remove} splits the other.
      */
     WakeRequests() {
         add(new Parties(0, Parties.FIRST_BULK - 1));
