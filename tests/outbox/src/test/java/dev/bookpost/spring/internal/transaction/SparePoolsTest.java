@@ -30,15 +30,19 @@ class SparePoolsTest {
     private Connection held;
 
     @BeforeEach
-    void fillThePool() throws SQLException {
+    void configureThePool() {
         pool.setJdbcUrl("jdbc:h2:mem:" + UUID.randomUUID());
         pool.setMaximumPoolSize(1);
         pool.setConnectionTimeout(Eventually.LONGEST.plusSeconds(10).toMillis());
+    }
+
+    private void fillThePool() throws SQLException {
         held = pool.getConnection();
     }
 
     @Test
     void a_wrapper_that_prepares_connections_is_not_bypassed() throws Exception {
+        fillThePool();
         FutureTask<String> schema = readSchema(new DelegatingDataSource(pool) {
             @Override
             public Connection getConnection() throws SQLException {
@@ -56,6 +60,7 @@ class SparePoolsTest {
 
     @Test
     void a_call_that_gets_no_spare_keeps_its_place_in_the_pools_queue() throws Exception {
+        fillThePool();
         Connection onlySpare = spares.getSpare(pool);
         try (onlySpare) {
             FutureTask<String> schema = readSchema(pool);
@@ -70,8 +75,11 @@ class SparePoolsTest {
     @Test
     void a_call_that_gets_neither_fails_with_the_pools_own_error() throws SQLException {
         Connection onlySpare = spares.getSpare(pool);
+        // This is the shortest that HikariCP allows. A pool that has started would notice it only after 30 seconds.
         pool.setConnectionTimeout(250);
         try (onlySpare) {
+            fillThePool();
+
             assertThatThrownBy(() -> spares.getPooledOrSpare(pool))
                     .isInstanceOf(SQLTransientConnectionException.class)
                     .hasMessageStartingWith(pool.getPoolName());
@@ -80,6 +88,7 @@ class SparePoolsTest {
 
     @Test
     void a_burst_is_served_by_the_spare_and_leaves_nothing_waiting() throws Exception {
+        fillThePool();
         List<FutureTask<String>> calls =
                 Stream.generate(() -> readSchema(pool)).limit(100).toList();
 
