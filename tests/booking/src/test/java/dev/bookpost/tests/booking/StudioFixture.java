@@ -4,12 +4,24 @@ import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
 
-/** One studio for all feature tests. Each test creates its own resources and members. */
+/** One studio for all feature tests. Each test creates its own resources and members, which are deleted after its class. */
 public abstract class StudioFixture {
     protected static final TestStudio STUDIO = new TestStudio("studio_features", 1_000);
     protected static final Client OWNER = STUDIO.operator.client();
     protected static final int WEEK = 7 * 24;
+
+    /**
+     * Keeps a class's result and speed independent of the classes before it. Otherwise, one class's second operator would let
+     * another demote the owner, and each monthly report would cover hundreds of rooms.
+     */
+    @AfterAll
+    static void emptyTheStudio() {
+        STUDIO.db.execute("truncate resource, member_pass, staff_subscription, calendar_feed, email_outbox cascade");
+        STUDIO.db.execute(
+                "delete from member where id <> ?", STUDIO.operator.member().id());
+    }
 
     protected static String book(Person person, UUID resource, int hour) {
         return person.book(resource, hour, hour + 1).expect(201).text("id");
