@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 record FailedEmail(Mail mail, String sender, String messageKey, Failure failure, AttemptLog sameCodeAttempts) {
 
     /** Returns when it first got this reply code, as far as its log goes back. */
-    Instant failingSince() {
+    Instant firstGotCodeAt() {
         return sameCodeAttempts.isEmpty()
                 ? mail.readAt()
                 : sameCodeAttempts.attempts().getFirst().at();

@@ -39,14 +39,14 @@ enum FailureKind {
     /** {@code 552 5.2.2 Mailbox full}. This and the next two are final: if one counts, the email is dead at once. */
     RECIPIENT(Cost.ATTEMPT, Streak.MAX_LENGTH, Scope.SAME_REPLY, Failover.NEVER),
     /** {@code 550 5.1.1 User unknown} */
-    MISSING_MAILBOX(Cost.ATTEMPT_IN_ANY_MODE, Streak.MAX_LENGTH, Scope.SAME_REPLY, Failover.NEVER),
+    MISSING_MAILBOX(Cost.ATTEMPT_EVEN_WITH_RETRY_FOR, Streak.MAX_LENGTH, Scope.SAME_REPLY, Failover.NEVER),
     /** {@code 552 5.3.4 Message too big} */
-    INVALID_MESSAGE(Cost.ATTEMPT_IN_ANY_MODE, Integer.MAX_VALUE, Scope.EMAIL, Failover.NEVER),
+    INVALID_MESSAGE(Cost.ATTEMPT_EVEN_WITH_RETRY_FOR, Integer.MAX_VALUE, Scope.EMAIL, Failover.NEVER),
     /**
      * No reply after the whole message, so the provider may have the email. It counts whoever is at fault, which limits
      * the duplicates. {@link Retries} makes an exception for a provider that deduplicates.
      */
-    LOST_REPLY(Cost.ATTEMPT_IN_ANY_MODE, 1, Scope.SENDER, Failover.IF_IT_LASTS);
+    LOST_REPLY(Cost.ATTEMPT_EVEN_WITH_RETRY_FOR, 1, Scope.SENDER, Failover.IF_IT_LASTS);
 
     /**
      * What the failure costs an email that is at fault. An email that is not at fault keeps its attempts, unless the
@@ -63,7 +63,7 @@ enum FailureKind {
         /** One of its three attempts. With {@code retry-for}, it is treated as with {@link #TIME}. */
         ATTEMPT,
         /** One of its three attempts, even with {@code retry-for}. */
-        ATTEMPT_IN_ANY_MODE
+        ATTEMPT_EVEN_WITH_RETRY_FOR
     }
 
     /**
@@ -116,6 +116,6 @@ enum FailureKind {
 
     /** Whether the reply can be about the email itself, such as its contents or its recipient. */
     boolean mayBeAboutEmail() {
-        return cost == Cost.ATTEMPT || cost == Cost.ATTEMPT_IN_ANY_MODE;
+        return cost == Cost.ATTEMPT || cost == Cost.ATTEMPT_EVEN_WITH_RETRY_FOR;
     }
 }

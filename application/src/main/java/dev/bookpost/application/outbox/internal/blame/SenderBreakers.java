@@ -99,7 +99,7 @@ final class SenderBreakers {
         if (failure.kind() == FailureKind.LOST_REPLY) {
             // Any lost reply postpones the backlog's probe. While new emails keep testing the provider, older ones need
             // not spend attempts on it.
-            wholeSender.onProbe();
+            wholeSender.startInterval();
         }
     }
 
@@ -190,8 +190,8 @@ final class SenderBreakers {
     }
 
     void resume() {
-        wholeSender.resume();
-        newEmails.resume();
-        byReplyCode.values().forEach(Breaker::resume);
+        wholeSender.makeProbeDue();
+        newEmails.makeProbeDue();
+        byReplyCode.values().forEach(Breaker::makeProbeDue);
     }
 }

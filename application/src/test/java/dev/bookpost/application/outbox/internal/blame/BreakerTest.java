@@ -32,7 +32,7 @@ class BreakerTest {
         assertThat(breaker.state()).isEqualTo(State.HALF_OPEN);
         assertThat(breaker.cause()).isEqualTo(FAILURE);
 
-        breaker.onProbe();
+        breaker.startInterval();
         assertThat(breaker.state()).isEqualTo(State.OPEN);
 
         breaker.close();
@@ -64,9 +64,9 @@ class BreakerTest {
         Stream.generate(this::waitAfterFailure)
                 .limit(6)
                 .forEach(wait -> assertThat(wait).isPositive());
-        breaker.onProbe();
+        breaker.startInterval();
 
-        breaker.resume();
+        breaker.makeProbeDue();
 
         assertThat(breaker.state()).isEqualTo(State.HALF_OPEN);
         assertThat(waitAfterFailure()).isOne();

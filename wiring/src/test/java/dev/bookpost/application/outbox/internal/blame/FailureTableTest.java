@@ -110,7 +110,7 @@ class FailureTableTest {
                             case NOTHING, TIME ->
                                 kind == FailureKind.LOGIN ? "Does not apply" : "Given up after three days";
                             case ATTEMPT -> "Counts( after an hour)?|Dead at once";
-                            case ATTEMPT_IN_ANY_MODE -> "(Counts|Dead at once), even with `retry-for`";
+                            case ATTEMPT_EVEN_WITH_RETRY_FOR -> "(Counts|Dead at once), even with `retry-for`";
                         });
         assertThat(row.inARow())
                 .isEqualTo(kind.inARow == Integer.MAX_VALUE ? "Any number" : String.valueOf(kind.inARow));
