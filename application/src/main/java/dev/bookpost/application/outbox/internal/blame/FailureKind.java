@@ -6,20 +6,26 @@ import org.jspecify.annotations.NullMarked;
  * The kinds of failure, and how each is treated.
  *
  * <p>For example, the row {@link #UNKNOWN} says this about {@code 554 Transaction failed}. If the email is at fault, it
- * loses an attempt. If three messages in a row get the reply, they are not at fault. The sender's emails that have got
- * a 554 then wait, and move to the fallback if the failure lasts.
+ * loses an attempt. If three messages in a row get such a reply, they are not at fault. The sender's emails that have
+ * got a 554 then wait, and move to the fallback if the failure lasts.
  *
  * <p>{@code FailureTableTest} compares the rows with the tables in docs/operating/delivery.md and docs/failover.md.
  */
 @NullMarked
 enum FailureKind {
-    /** No connection, {@code 421} as the greeting, or an API that is down. */
+    /**
+     * No connection, {@code 421} as the greeting, or an API that is down. A failure to connect widens the scope to
+     * {@code PROVIDER}.
+     */
     UNAVAILABLE(Cost.NOTHING, 1, Scope.ACCOUNT, Failover.AT_ONCE),
     /** {@code 535 Bad credentials} */
     LOGIN(Cost.NOTHING, 1, Scope.PROVIDER, Failover.AT_ONCE),
     /** {@code 550 5.4.5 Daily limit exceeded} */
     QUOTA(Cost.NOTHING, 1, Scope.ACCOUNT, Failover.AT_ONCE),
-    /** {@code 454 Throttling failure} */
+    /**
+     * {@code 454 Throttling failure}. It only slows the pace. Its scope applies once no email has got past it for a
+     * minute.
+     */
     RATE_LIMIT(Cost.TIME, 1, Scope.ACCOUNT, Failover.NEVER),
     /** {@code 550 Sender address rejected} */
     SENDER(Cost.TIME, 1, Scope.SAME_REPLY, Failover.NEVER),
@@ -30,8 +36,8 @@ enum FailureKind {
     /** {@code 554 Transaction failed}, or a connection that breaks during the message. */
     UNKNOWN(Cost.ATTEMPT, Streak.SEVERAL, Scope.SAME_REPLY, Failover.IF_IT_LASTS),
     /**
-     * {@code 554 Relay access denied} at RCPT. It never fails over: if the recipient is the problem, a fallback would
-     * accept the email and then bounce it.
+     * {@code 554 Relay access denied} at RCPT. Bad addresses often come together, so it takes a streak of five. It
+     * never fails over: if the recipient is the problem, a fallback would accept the email and then bounce it.
      */
     UNKNOWN_AT_RCPT(Cost.ATTEMPT, 5, Scope.SAME_REPLY, Failover.NEVER),
     /** {@code 450 4.2.0 Greylisted}. {@code MailRules} does not count it during its first hour. */
@@ -48,21 +54,21 @@ enum FailureKind {
      */
     LOST_REPLY(Cost.ATTEMPT_EVEN_WITH_RETRY_FOR, 1, Scope.SENDER, Failover.IF_IT_LASTS);
 
-    /**
-     * What the failure costs an email that is at fault. An email that is not at fault keeps its attempts, unless the
-     * reply was lost.
-     */
+    /** What the failure costs its email, which depends on whether the email is at fault. */
     enum Cost {
         /**
-         * An email that is not at fault waits without a limit, as during a quota. One that is, as when only its
-         * recipient is over a limit, is treated as with {@link #TIME}.
+         * An email that is not at fault waits without a limit, as during a quota. One that is at fault, as when only
+         * its recipient is over a limit, is given up after three days.
          */
         NOTHING,
-        /** No attempt, but the email is given up after three days, at fault or not. */
+        /** At fault or not, the email uses no attempt, and is given up after three days. */
         TIME,
-        /** One of its three attempts. With {@code retry-for}, it is treated as with {@link #TIME}. */
+        /**
+         * An email that is at fault uses an attempt. If it is not, or with {@code retry-for}, this is like
+         * {@link #TIME}.
+         */
         ATTEMPT,
-        /** One of its three attempts, even with {@code retry-for}. */
+        /** Like {@link #ATTEMPT}, but {@code retry-for} changes nothing. */
         ATTEMPT_EVEN_WITH_RETRY_FOR
     }
 
@@ -73,7 +79,7 @@ enum FailureKind {
     enum Scope {
         /** Only the email that failed. */
         EMAIL,
-        /** The sender's emails whose last attempt got the same reply code. Untried emails are still sent. */
+        /** The sender's emails whose latest attempt got the same reply code. Untried emails are still sent. */
         SAME_REPLY,
         /** All of the sender's emails. */
         SENDER,

@@ -4,8 +4,8 @@ import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Remembers whether the emails that got one reply were accepted on retry, which shows what an unknown reply means. Not
- * thread-safe.
+ * Remembers whether the emails that got one reply were accepted on retry, which shows what an unknown reply means.
+ * Replies are the same if they have the same code and first two words. Not thread-safe.
  *
  * <p>For example, a server answers {@code 451 Not now} to every email after the tenth in a second, and accepts the same
  * emails a moment later. A spam filter would refuse them every time, so this reply is not about the emails. It does not
@@ -52,9 +52,9 @@ final class ReplyHistory {
     /**
      * Whether other emails' acceptance on retry shows that this email is not at fault for the reply.
      *
-     * <p>Three such emails establish a pattern, which excuses any email that began to fail up to a minute after the
-     * latest. One or two may have been lucky. They excuse only an email that was already failing, and only until its
-     * sender has an email accepted a minute or more later.
+     * <p>Suppose that the latest was accepted at 9:00. If there have been three or more, that is a pattern, and it
+     * excuses any email that began to fail before 9:01. One or two may have been lucky. They excuse only an email that
+     * was failing before 9:00, and no longer once its sender has had another email accepted after 9:01.
      *
      * @param acceptedAt when the email's sender last had an email accepted
      */

@@ -32,7 +32,7 @@ final class SenderBreakers {
      */
     private final Breaker newEmails;
 
-    /** Each holds the emails whose last attempt got its reply code. */
+    /** Each holds the emails whose latest attempt got its reply code. */
     private final Map<Integer, Breaker> byReplyCode = new HashMap<>();
 
     /**
@@ -85,7 +85,10 @@ final class SenderBreakers {
         return closesWholeSender || closesReplyBreaker;
     }
 
-    /** Opens {@link #wholeSender} and {@link #newEmails}, or keeps them open. */
+    /**
+     * Starts or continues holding all of the sender's emails. {@link #newEmails} opens only at the first failure of a
+     * kind, and from then on is timed by its own probes.
+     */
     void openForWholeSender(FailedEmail email, Backoff probes) {
         Failure failure = email.failure();
         Failure earlier = wholeSender.cause();
@@ -121,8 +124,8 @@ final class SenderBreakers {
         if (cause.kind() == FailureKind.LOST_REPLY) {
             return isNew ? newEmails : wholeSender;
         }
-        // A bulk email gets no first try out of turn, or a newsletter could use up the quota that a held reset waits
-        // for.
+        // A bulk email must wait for a probe even if it is untried. Otherwise, a newsletter could use up the quota that
+        // a held password reset is waiting for.
         if (email.isBulk() || !email.isUntried()) {
             return wholeSender;
         }
@@ -151,7 +154,7 @@ final class SenderBreakers {
     }
 
     /**
-     * Whether the email has returned before its time, which earns it a probe out of turn. It was probably woken because
+     * Whether the email has returned before its time, which earns it an extra probe. It was probably woken because
      * another process had an email accepted, so the failure may be over. Only the first of the woken emails gets that
      * probe.
      */

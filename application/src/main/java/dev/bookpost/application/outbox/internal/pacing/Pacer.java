@@ -62,7 +62,7 @@ public final class Pacer {
     private long retryAfterEnds;
 
     /**
-     * Creates a pacer that has met no limit.
+     * Starts at the configured rate, with no limit on connections.
      *
      * @param maxRate the setting {@code max-per-second}, or infinity
      * @param clock monotonic, in nanoseconds
@@ -124,10 +124,10 @@ public final class Pacer {
     /**
      * Returns the nanoseconds from the start of the last send to the next turn. Usually that follows from the rate.
      *
-     * <p>It differs while the server is refusing, because a refused email uses none of the server's allowance. At one
-     * email a second, if an email is accepted at 0.0 s and the next is refused at 0.1 s, the next turn is at 1.0 s and
-     * not 1.1 s. If that is refused too, further turns are a quarter of the refusals' duration apart, up to five
-     * seconds.
+     * <p>It differs while the server is refusing, because a refused email uses none of the server's allowance. Suppose
+     * that an email is accepted at 0.0 s, and the next is refused at 0.1 s, which lowers the rate to one a second. The
+     * next turn is at 1.0 s and not 1.1 s. If that is refused too, further turns are a quarter of the refusals'
+     * duration apart, from 0.2 to 5 seconds.
      */
     private long interval() {
         long regular = (long) (SECOND / rate());

@@ -5,14 +5,14 @@
  * reply or by a <b>streak</b> (similar failures with no acceptance in between), open a <b>breaker</b>. That stops the
  * affected emails: a <b>hold</b> puts them back in the queue unsent, except for an occasional <b>probe</b>, which tests
  * whether the failure is over. A rate limit is different, because the provider still works if it is given emails more
- * slowly. So it opens no breaker and uses no attempt, and this package slows sending instead. A quota, a lost reply or
- * an ordinary {@code 554} does not change the pace.
+ * slowly. So it opens no breaker and uses no attempt, and this package slows sending instead.
  *
  * <p>{@link Pacer} hands out <b>turns</b>, each of which is the permission to start one send. It lowers their rate at a
  * rate limit, and raises it with each accepted email. {@link RateMeter} tells it how many emails the provider has
  * recently accepted.
  *
- * <p>If a rate limit lets no email through for a minute, {@code blame} stops reporting it here, and holds the sender's
- * emails as it does for a quota.
+ * <p>A quota or a lost reply does not change the pace. An unknown reply such as {@code 554} does so only if it behaves
+ * like a rate limit, with the refused emails being accepted on retry. A rate limit that comes at RCPT, or that lets no
+ * email through for a minute, is not reported here: {@code blame} holds the emails instead, for up to three days.
  */
 package dev.bookpost.application.outbox.internal.pacing;

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Decides when each held email of one party comes back. Three stay awake to probe, and the others sleep. Not
- * thread-safe.
+ * Decides when each of a party's tried emails comes back, or each of its untried ones. Three stay awake to probe, and
+ * the others sleep. Not thread-safe.
  *
  * <p>For example, if the next probe is in a minute, the first three emails are put back for a minute. The fourth sleeps
  * for 6 minutes, the fifth for 11, and so on, up to an hour.
@@ -30,13 +30,13 @@ final class SleepSchedule {
 
     /** Returns how long to put back one more email: the given delay if it stays awake, and otherwise longer. */
     Duration putBack(Instant now, Duration delay) {
-        Instant turn = now.plus(delay);
+        Instant probeAt = now.plus(delay);
         awakeUntil.removeIf(time -> !time.isAfter(now));
         if (awakeUntil.size() < AWAKE) {
-            awakeUntil.add(turn);
+            awakeUntil.add(probeAt);
             return delay;
         }
-        Instant next = Collections.max(List.of(lastSleeper, turn)).plus(SLEEPERS_APART);
+        Instant next = Collections.max(List.of(lastSleeper, probeAt)).plus(SLEEPERS_APART);
         lastSleeper = Collections.min(List.of(next, now.plus(LONGEST_SLEEP)));
         return Duration.between(now, lastSleeper);
     }

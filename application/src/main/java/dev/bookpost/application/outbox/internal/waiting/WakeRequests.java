@@ -11,8 +11,8 @@ import org.jspecify.annotations.NullMarked;
  * thread-safe.
  *
  * <p>For example, a probe is accepted while 500 emails of its party sleep. The next round takes the request, wakes 20
- * emails, and carries the request over because the batch was full. That repeats until a batch is not full, or one of
- * the emails is held again, which removes the request.
+ * emails, and carries the request over because the batch was full. Their acceptances renew it. That repeats until a
+ * batch is not full, or one of the emails is held again, which removes the request.
  */
 @NullMarked
 final class WakeRequests {

@@ -14,8 +14,8 @@
  *   <li>A <b>party</b> is the held emails that wait for the same event, usually an acceptance for their sender. It is a
  *       number, saved with each email in its <b>mark</b> beside the cause of the wait. A sender's bulk emails and its
  *       urgent (all other) emails are two parties.
- *   <li>A few emails of each party stay <b>awake</b>: they are due when the next probe is. The others <b>sleep</b>:
- *       they are put back for up to an hour.
+ *   <li>A few emails of each party stay <b>awake</b>: they are due for the next probe, and within five minutes. The
+ *       others <b>sleep</b>: they are put back for up to an hour.
  *   <li>To <b>wake</b> a party is to make its emails due now. That is an update in the database, so it also reaches
  *       emails that another process has put back.
  * </ul>
