@@ -27,13 +27,15 @@ public enum ReleasedDatabase {
     FORMAT_6("format-6", "2026-12-30"),
     FORMAT_7("format-7", "2026-12-31"),
     FORMAT_8("format-8", "2027-01-01"),
+    FORMAT_9("format-9", "2027-01-02"),
     /** The {@code bookpost} schema of an application that uses the library of 0.3. */
     LIBRARY_3("library-3", "2026-12-25"),
     LIBRARY_4("format-4-library-postgresql", "2026-12-26"),
     LIBRARY_5("format-5-library-postgresql", "2026-12-28"),
     LIBRARY_6("format-6-library-postgresql", "2026-12-30"),
     LIBRARY_7("format-7-library-postgresql", "2026-12-31"),
-    LIBRARY_8("format-8-library-postgresql", "2027-01-01");
+    LIBRARY_8("format-8-library-postgresql", "2027-01-01"),
+    LIBRARY_9("format-9-library-postgresql", "2027-01-02");
 
     private static final Pattern DATE = Pattern.compile("20\\d\\d-\\d\\d-\\d\\d(?=[ T]\\d\\d:|['\"])");
 
@@ -51,9 +53,14 @@ public enum ReleasedDatabase {
     public Sql load() {
         Sql database = Sql.emptyDatabase();
         database.execute(read(".sql"));
-        if (this == FORMAT_8) { // Its vouched request is held for only a day.
+        if (this == FORMAT_8 || this == FORMAT_9) { // The vouched request is held for only a day.
             database.execute("update booking set hold_until = now() + interval '1 day'"
                     + " where id in (select booking_id from booking_terms where address_vouched)");
+        }
+        if (this == FORMAT_9) { // The link to choose a first password lasts only an hour, and so does its email.
+            database.execute("update member_token set expires_at = now() + interval '1 day' where purpose = 'RESET'");
+            database.execute("update email_outbox set expires_at = now() + interval '1 day'"
+                    + " where kind = 'member-password-reset'");
         }
         return database;
     }

@@ -110,6 +110,13 @@ public final class ReleasedTables {
         new Sql(url).execute(update + "'" + name + "'");
     }
 
+    /** Returns the ids of the emails whose contents are kept after sending, on any database. */
+    static List<String> idsWithKeptContents(String url) {
+        String table = url.startsWith("jdbc:postgresql:") ? "bookpost.email_kept" : "bookpost_kept";
+        return new Sql(url)
+                .column("select email_id from " + table + " where payload is not null or shared_payload is not null");
+    }
+
     private static void shiftPostgresTimesToNow(Sql database) {
         List<String> updates = database.column("""
                 select format('update bookpost.%1$I set %2$I = %2$I + interval %3$L where %2$I > ''epoch''',

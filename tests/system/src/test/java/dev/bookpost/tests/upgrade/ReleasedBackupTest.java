@@ -30,7 +30,8 @@ class ReleasedBackupTest {
         "FORMAT_5, format-5-backup.gz",
         "FORMAT_6, format-6-backup.gz",
         "FORMAT_7, format-7-backup.gz",
-        "FORMAT_8, format-8-backup.gz"
+        "FORMAT_8, format-8-backup.gz",
+        "FORMAT_9, format-9-backup.gz"
     })
     void a_released_backup_restores_to_the_same_data_as_an_upgrade(ReleasedDatabase release, String file)
             throws IOException {
@@ -59,8 +60,12 @@ class ReleasedBackupTest {
         for (String query : queries) {
             assertThat(restored.column(query)).as(query).containsExactlyInAnyOrderElementsOf(upgraded.column(query));
         }
-        if (release == ReleasedDatabase.FORMAT_8) {
+        if (release == ReleasedDatabase.FORMAT_8 || release == ReleasedDatabase.FORMAT_9) {
             assertTokensEndAndEventsContinue(restored, upgraded);
+        }
+        if (release == ReleasedDatabase.FORMAT_9) { // The comparison would also pass if both had lost these rows.
+            assertThat(restored.count("email_kept where payload is not null")).isEqualTo(17);
+            assertThat(restored.count("email_copy")).isEqualTo(7);
         }
         String key = release.expectations().path("secretKey").asText();
         // The dates in the file are fixed. This email has no expiry, so it is sent in any year.

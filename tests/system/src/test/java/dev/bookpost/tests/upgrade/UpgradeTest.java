@@ -78,7 +78,8 @@ class UpgradeTest {
         "FORMAT_5, 39, 15, 2",
         "FORMAT_6, 42, 16, 2",
         "FORMAT_7, 43, 17, 2",
-        "FORMAT_8, 53, 18, 2"
+        "FORMAT_8, 53, 18, 2",
+        "FORMAT_9, 56, 23, 2"
     })
     void a_database_with_studio_features_opens_with_everything_intact(
             ReleasedDatabase release, int waiting, int reminders, int suppressedReminders) throws IOException {
@@ -138,6 +139,11 @@ class UpgradeTest {
     @Test
     void the_same_is_intact_when_version_0_8_wrote_it() throws IOException {
         assertAdditionsOfFormat5(ReleasedDatabase.FORMAT_8, 3);
+    }
+
+    @Test
+    void the_same_is_intact_when_version_0_9_wrote_it() throws IOException {
+        assertAdditionsOfFormat5(ReleasedDatabase.FORMAT_9, 5);
     }
 
     private static void assertAdditionsOfFormat5(ReleasedDatabase release, int membersToCall) throws IOException {
