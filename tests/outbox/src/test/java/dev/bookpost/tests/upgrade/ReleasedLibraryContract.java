@@ -1,12 +1,8 @@
 package dev.bookpost.tests.upgrade;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.db.schema.Scripts;
 import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
@@ -15,13 +11,11 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
-import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.smtp.MockProvider;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,35 +25,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.simplejavamail.api.email.AttachmentResource;
-import org.simplejavamail.api.email.Email;
-import org.simplejavamail.converter.EmailConverter;
 
 /** The tables that a released library wrote open on each database, and their emails are sent. */
-public abstract class ReleasedLibraryContract {
-
-    @AutoClose
-    private final MockProvider provider = new MockProvider();
-
-    @AutoClose
-    private final HikariDataSource pool = new HikariDataSource();
-
-    /** Returns the URL of a database with the released tables. */
-    protected abstract String load(int format) throws IOException, SQLException;
-
-    /** Returns what is expected of each email in it. */
-    protected abstract JsonNode emails(int format) throws IOException;
-
-    protected static JsonNode fixture(String name) throws IOException {
-        return new JsonMapper().readTree(Scripts.read("formats/" + name + ".json"));
-    }
+public abstract class ReleasedLibraryContract extends ReleasedCopiesContract {
 
     @ParameterizedTest
-    @ValueSource(ints = {4, 5, 6, 7, 8})
+    @ValueSource(ints = {4, 5, 6, 7, 8, 9})
     void emails_stored_by_a_released_library_are_intact_and_are_sent(int format) throws IOException, SQLException {
         JsonNode settings = fixture("format-" + format + "-library");
         List<JsonNode> emails = emails(format).valueStream().toList();
@@ -227,30 +201,6 @@ public abstract class ReleasedLibraryContract {
                 .hasSize(hasHourPassed ? 1 : 0);
     }
 
-    private MailOutboxBuilder loadAndConfigure(int format) throws IOException, SQLException {
-        JsonNode settings = fixture("format-" + format + "-library");
-        String url = load(format);
-        if (format == 6) {
-            List<JsonNode> sleeping =
-                    having("sleeping", emails(format).valueStream().toList());
-            assertThat(sleeping).isNotEmpty();
-            ReleasedTables.renewTallyAndSleep(
-                    url,
-                    sleeping.stream().map(email -> email.path("id").asText()).toList());
-        }
-        pool.setJdbcUrl(url);
-        pool.setMaximumPoolSize(4);
-        return MailOutbox.builder(pool)
-                .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
-                .from(settings.path("from").asText())
-                .secretKey(settings.path("secretKey").asText())
-                .retention(Duration.parse(settings.path("retention").asText()));
-    }
-
-    private static List<JsonNode> having(String field, List<JsonNode> emails) {
-        return emails.stream().filter(email -> email.has(field)).toList();
-    }
-
     private void assertWholeAttachment(JsonNode email) throws IOException {
         assertThat(parse(received(email)).getAttachments().getFirst().readAllBytes())
                 .isEqualTo(new byte[email.path("attachmentBytes").asInt()]);
@@ -298,12 +248,7 @@ public abstract class ReleasedLibraryContract {
                 .containsExactly(email.path("attachment").asText());
     }
 
-    private static String consolePage(JdbcMailOutbox outbox, JsonNode email) {
-        return new ConsoleClient(() -> OutboxConsole.builder(outbox))
-                .page("/mails/" + email.path("id").asText());
-    }
-
-    private void assertKeyAndRequeue(MailOutbox outbox, JsonNode email) throws SQLException {
+    private void assertKeyAndRequeue(MailOutbox outbox, JsonNode email) throws IOException, SQLException {
         UUID id = status(outbox, email).id();
         if (email.has("dedupKey")) {
             OutgoingEmail again = OutgoingEmail.to(email.path("recipient").asText())
@@ -321,49 +266,5 @@ public abstract class ReleasedLibraryContract {
             Eventually.until(() -> status(outbox, email).state() == MailState.SENT);
             assertReceived(email);
         }
-    }
-
-    private void assertReceived(JsonNode email) {
-        MockProvider.Accepted accepted = received(email);
-        Email parsed = parse(accepted);
-        assertThat(accepted.recipient())
-                .isEqualToIgnoringCase(email.path("recipient").asText());
-        assertThat(accepted.sender()).isEqualTo(email.path("envelopeFrom").asText("hello@shop.example"));
-        assertThat(parsed.getSubject()).isEqualTo(email.path("subject").asText());
-        assertThat(parsed.getPlainText()).contains(email.path("text").asText());
-        assertThat(parsed.getAttachments())
-                .extracting(AttachmentResource::getName)
-                .containsAll(email.findValuesAsText("attachment"));
-        if (email.has("replyTo")) {
-            assertThat(accepted.source())
-                    .contains(
-                            "From: " + email.path("from").asText(),
-                            "Reply-To: " + email.path("replyTo").asText());
-        }
-    }
-
-    /** Returns the only message that the provider accepted for this email. */
-    private MockProvider.Accepted received(JsonNode email) {
-        List<MockProvider.Accepted> matches = provider.accepted.stream()
-                .filter(accepted -> accepted.source().contains(email.path("id").asText()))
-                .toList();
-        assertThat(matches.size()).as("messages for %s", email).isOne();
-        return matches.getFirst();
-    }
-
-    private static boolean isIn(MailOutbox outbox, JsonNode email, String stateField) {
-        return status(outbox, email)
-                .state()
-                .name()
-                .equals(email.path(stateField).asText());
-    }
-
-    private static TrackedMail status(MailOutbox outbox, JsonNode email) {
-        return outbox.status(UUID.fromString(email.path("id").asText())).orElseThrow();
-    }
-
-    private static Email parse(MockProvider.Accepted accepted) {
-        return EmailConverter.emlToEmail(
-                new ByteArrayInputStream(accepted.source().getBytes(UTF_8)));
     }
 }

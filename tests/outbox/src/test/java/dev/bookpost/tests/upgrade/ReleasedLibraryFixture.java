@@ -1,0 +1,136 @@
+package dev.bookpost.tests.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.db.schema.Scripts;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.outbox.MailServer;
+import dev.bookpost.outbox.OutboxConsole;
+import dev.bookpost.tests.operations.ConsoleClient;
+import dev.bookpost.tests.smtp.MockProvider;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.simplejavamail.api.email.AttachmentResource;
+import org.simplejavamail.api.email.Email;
+import org.simplejavamail.converter.EmailConverter;
+
+/** Opens the tables that a released library wrote, and compares what is sent with what their JSON file expects. */
+abstract class ReleasedLibraryFixture {
+
+    @AutoClose
+    final MockProvider provider = new MockProvider();
+
+    @AutoClose
+    final HikariDataSource pool = new HikariDataSource();
+
+    /** Returns the URL of a database with the released tables. */
+    protected abstract String load(int format) throws IOException, SQLException;
+
+    /** Returns what is expected of each email in it. */
+    protected abstract JsonNode emails(int format) throws IOException;
+
+    protected static JsonNode fixture(String name) throws IOException {
+        return new JsonMapper().readTree(Scripts.read("formats/" + name + ".json"));
+    }
+
+    MailOutboxBuilder loadAndConfigure(int format) throws IOException, SQLException {
+        JsonNode settings = fixture("format-" + format + "-library");
+        String url = load(format);
+        if (format == 6) {
+            List<JsonNode> sleeping =
+                    having("sleeping", emails(format).valueStream().toList());
+            assertThat(sleeping).isNotEmpty();
+            ReleasedTables.renewTallyAndSleep(
+                    url,
+                    sleeping.stream().map(email -> email.path("id").asText()).toList());
+        }
+        pool.setJdbcUrl(url);
+        pool.setMaximumPoolSize(4);
+        MailOutboxBuilder builder = MailOutbox.builder(pool)
+                .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
+                .from(settings.path("from").asText())
+                .secretKey(settings.path("secretKey").asText())
+                .retention(Duration.parse(settings.path("retention").asText()));
+        return settings.has("keepContents")
+                ? builder.keepContents(
+                        Duration.parse(settings.path("keepContents").asText()))
+                : builder;
+    }
+
+    static List<JsonNode> having(String field, List<JsonNode> emails) {
+        return emails.stream().filter(email -> email.has(field)).toList();
+    }
+
+    static String consolePage(JdbcMailOutbox outbox, JsonNode email) {
+        return new ConsoleClient(() -> OutboxConsole.builder(outbox))
+                .page("/mails/" + email.path("id").asText());
+    }
+
+    void assertReceived(JsonNode email) throws IOException {
+        MockProvider.Accepted accepted = received(email);
+        Email parsed = parse(accepted);
+        assertThat(accepted.recipient())
+                .isEqualToIgnoringCase(email.path("recipient").asText());
+        assertThat(accepted.sender()).isEqualTo(email.path("envelopeFrom").asText("hello@shop.example"));
+        assertThat(parsed.getSubject()).isEqualTo(email.path("subject").asText());
+        assertThat(parsed.getPlainText()).contains(email.path("text").asText());
+        assertThat(parsed.getAttachments())
+                .extracting(AttachmentResource::getName)
+                .containsAll(email.findValuesAsText("attachment"));
+        if (email.has("html")) {
+            assertThat(parsed.getHTMLText()).contains(email.path("html").asText());
+        }
+        if (email.has("attachmentText")) {
+            assertThat(parsed.getAttachments().getFirst().readAllData(UTF_8))
+                    .isEqualTo(email.path("attachmentText").asText());
+        }
+        email.path("headers")
+                .forEachEntry((name, value) -> assertThat(accepted.source()).contains(name + ": " + value.asText()));
+        if (email.has("spelled")) {
+            assertThat(accepted.recipient()).isEqualTo(email.path("spelled").asText());
+        }
+        if (email.has("replyTo")) {
+            assertThat(accepted.source())
+                    .contains(
+                            "From: " + email.path("from").asText(),
+                            "Reply-To: " + email.path("replyTo").asText());
+        }
+    }
+
+    /** Returns the only message that the provider accepted for this email. */
+    MockProvider.Accepted received(JsonNode email) {
+        List<MockProvider.Accepted> matches = provider.accepted.stream()
+                .filter(accepted -> accepted.source().contains(email.path("id").asText()))
+                .toList();
+        assertThat(matches.size()).as("messages for %s", email).isOne();
+        return matches.getFirst();
+    }
+
+    static boolean isIn(MailOutbox outbox, JsonNode email, String stateField) {
+        return status(outbox, email)
+                .state()
+                .name()
+                .equals(email.path(stateField).asText());
+    }
+
+    static TrackedMail status(MailOutbox outbox, JsonNode email) {
+        return outbox.status(UUID.fromString(email.path("id").asText())).orElseThrow();
+    }
+
+    static Email parse(MockProvider.Accepted accepted) {
+        return EmailConverter.emlToEmail(
+                new ByteArrayInputStream(accepted.source().getBytes(UTF_8)));
+    }
+}
