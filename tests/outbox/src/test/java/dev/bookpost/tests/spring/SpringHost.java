@@ -28,6 +28,7 @@ import org.springframework.mail.javamail.JavaMailSender;
 /** Starts Spring Boot applications with Boot's own mail support and the starter. */
 public abstract class SpringHost extends HostApplication {
 
+    /** An application that has no beans of its own. */
     @ImportAutoConfiguration({
         MailSenderAutoConfiguration.class,
         MailSenderValidatorAutoConfiguration.class,
