@@ -1,4 +1,4 @@
-package dev.bookpost.tests.desk;
+package dev.bookpost.tests.resend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

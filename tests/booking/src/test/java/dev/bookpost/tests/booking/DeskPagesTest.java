@@ -1,12 +1,10 @@
-package dev.bookpost.tests.desk;
+package dev.bookpost.tests.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.tests.Browser;
-import dev.bookpost.tests.booking.StudioFixture;
-import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.List;
 import java.util.UUID;

@@ -1,4 +1,4 @@
-package dev.bookpost.tests.desk;
+package dev.bookpost.tests.booking;
 
 import static dev.bookpost.tests.booking.TestStudio.NOW;
 import static dev.bookpost.tests.booking.TestStudio.at;
@@ -12,7 +12,6 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client.Answer;
-import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.net.URLEncoder;
 import java.time.Duration;
