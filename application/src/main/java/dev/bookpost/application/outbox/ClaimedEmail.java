@@ -92,8 +92,8 @@ public final class ClaimedEmail {
     }
 
     /** See {@link ProviderAssignments.Choice}. */
-    boolean providerDeduplicates() {
-        return choice.providerDeduplicates();
+    boolean isRepeatDeduplicated() {
+        return choice.isRepeatDeduplicated();
     }
 
     String idempotencyKey() {

@@ -102,12 +102,12 @@ final class ProviderLane implements Route {
     }
 
     @Override
-    public Decision admit(Mail mail, Supplier<Position> position, boolean providerDeduplicates, boolean canFailOver) {
+    public Decision admit(Mail mail, Supplier<Position> position, boolean isRepeatDeduplicated, boolean canFailOver) {
         if (gateway().captures(mail)) {
             return Decision.SEND; // it must not take the turn of a probe
         }
 
-        return send.policy().admit(mail, position, providerDeduplicates, canFailOver);
+        return send.policy().admit(mail, position, isRepeatDeduplicated, canFailOver);
     }
 
     /** Whether a send in flight, a pause or the pace explains why nothing has finished. */

@@ -142,7 +142,7 @@ public final class SendEmailUseCase {
         FailurePolicy.Judgement judgement = policy.judge(new FailurePolicy.Attempted(
                 email.mail(),
                 transmission.sender(),
-                email.providerDeduplicates(),
+                email.isRepeatDeduplicated(),
                 outcome,
                 transmission.startedAt(),
                 email.now()));

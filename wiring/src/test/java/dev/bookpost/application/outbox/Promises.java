@@ -320,10 +320,10 @@ final class Promises {
         if (copies > 1 && !email.stored.progress().uncertain()) {
             return "An email was repeated without being marked as uncertain";
         }
-        boolean providerDeduplicates = simulation.primary.hasKeys
+        boolean isRepeatDeduplicated = simulation.primary.hasKeys
                 && !email.reached("fallback")
                 && age(email).toHours() < 23;
-        if (copies > (providerDeduplicates ? 1 : 3 + crashes())) {
+        if (copies > (isRepeatDeduplicated ? 1 : 3 + crashes())) {
             return "Retries end: an email was delivered too often";
         }
         return null;

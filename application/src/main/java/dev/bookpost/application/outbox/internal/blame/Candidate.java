@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * An email that is being claimed, with what {@link Holds} needs to decide whether it is sent.
  *
  * @param log its attempts at this provider
- * @param providerDeduplicates whether this provider would ignore a repeat of the email
+ * @param isRepeatDeduplicated whether this provider would ignore a repeat of this email
  * @param canFailOver whether the other provider is ready, and the email is allowed to use it
  */
 @NullMarked
@@ -19,7 +19,7 @@ record Candidate(
         String sender,
         AttemptLog log,
         Position position,
-        boolean providerDeduplicates,
+        boolean isRepeatDeduplicated,
         boolean canFailOver) {
 
     boolean isUntried() {

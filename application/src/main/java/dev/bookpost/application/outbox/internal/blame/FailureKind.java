@@ -24,7 +24,7 @@ enum FailureKind {
     QUOTA(Cost.NOTHING, 1, Scope.ACCOUNT, Failover.AT_ONCE),
     /**
      * {@code 454 Throttling failure}. It only slows the pace. Its scope applies once no email has got past it for a
-     * minute.
+     * minute. At RCPT, it is treated like other replies there.
      */
     RATE_LIMIT(Cost.TIME, 1, Scope.ACCOUNT, Failover.NEVER),
     /** {@code 550 Sender address rejected} */
@@ -85,7 +85,8 @@ enum FailureKind {
         SENDER,
         /**
          * Every email for the first minute, by a pause. After that it is like {@link #SENDER}, because a limit that
-         * sounds like the account's may apply to only one sender or recipient.
+         * sounds like the account's may apply to only one sender or recipient. If it came after the message, each
+         * untried urgent email also gets one try.
          */
         ACCOUNT,
         /** Every email, by a pause, for as long as the failure lasts. */

@@ -28,7 +28,7 @@ final class SenderBreakers {
     /**
      * Takes the place of {@link #wholeSender} for untried emails that were queued after it opened, so that they have
      * probes of their own. A new password reset then need not wait for the slow probes of an old backlog, which may be
-     * failing for its own reasons.
+     * failing for its own reasons. Bulk emails use it only after lost replies.
      */
     private final Breaker newEmails;
 

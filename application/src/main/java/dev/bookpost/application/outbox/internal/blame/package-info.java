@@ -13,15 +13,16 @@
  *       them from the database when they are due.
  *   <li>A <b>provider</b> is the mail server or API that takes our emails. There is a primary one, and there may be a
  *       fallback. The primary is <b>down</b> when its emails should take the fallback. A <b>sender</b> is a From
- *       address.
+ *       address, together with the email's own envelope sender if it has one.
  *   <li>An <b>email</b> has one recipient, so a <b>message</b> to three people is three emails. An email is
  *       <b>urgent</b> unless the application says that it is <b>bulk</b>. It is <b>untried</b> until this provider has
  *       been given it. It may have a time at which it <b>expires</b>, as a login code does.
  *   <li>A <b>refusal</b> is a reply that says no. A reply is <b>lost</b> if the connection breaks or times out after
- *       the whole message, or if an API answers with a server error. The provider may then have the email, which
- *       becomes <b>uncertain</b>, and a retry may deliver it twice. That risk is gone if the provider
- *       <b>deduplicates</b>, which means that it ignores a request whose idempotency key it has already seen. Only that
- *       provider could do so, so an uncertain email does not move to the other for an hour.
+ *       the whole message, or if an API's server error leaves open whether it took the email. The provider may then
+ *       have the email, which becomes <b>uncertain</b>, and a retry may deliver it twice. That risk is gone if the
+ *       provider <b>deduplicates</b>, which means that it ignores a request whose idempotency key it has seen in the
+ *       last 23 hours. The other provider does not know that key, so an uncertain email does not move there for an
+ *       hour.
  *   <li>A failure <b>counts</b> if it uses up one of the three attempts that an email is allowed
  *       ({@code max-attempts}). The email is then retried after a minute ({@code retry-delay}), and is dead after the
  *       third. A clearly permanent refusal, such as {@code 550 5.1.1 User unknown}, makes it dead at once.
@@ -31,8 +32,8 @@
  *   <li>A <b>streak</b> is the messages that have begun to fail with the same {@link FailureKind} since the last one
  *       was accepted. One {@code 554} is probably the email's fault. A streak of three is probably an <b>outage</b>.
  *   <li>A <b>breaker</b> is a circuit breaker. It opens at a failure that other emails would meet too, and keeps them
- *       from being sent. The provider has one, which closes when any email is accepted. Each sender has its own, which
- *       close when one of that sender's emails is accepted.
+ *       from being sent. The provider has one, which closes when any email is accepted. Each sender has its own
+ *       breakers, which close when one of that sender's emails is accepted.
  *   <li>A <b>probe</b> is one real email that an open breaker lets through now and then, to find out whether the
  *       failure is over. Its result is judged like that of any other attempt.
  *   <li>A <b>pause</b> means that this process claims nothing for a provider. The provider's breaker pauses it between

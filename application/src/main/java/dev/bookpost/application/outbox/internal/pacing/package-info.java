@@ -13,6 +13,7 @@
  *
  * <p>A quota or a lost reply does not change the pace. An unknown reply such as {@code 554} does so only if it behaves
  * like a rate limit, with the refused emails being accepted on retry. A rate limit that comes at RCPT, or that lets no
- * email through for a minute, is not reported here: {@code blame} holds the emails instead, for up to three days.
+ * email through for a minute, is not reported here: {@code blame} holds or retries the emails instead, for up to three
+ * days.
  */
 package dev.bookpost.application.outbox.internal.pacing;

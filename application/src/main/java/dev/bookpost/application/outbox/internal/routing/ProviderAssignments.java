@@ -59,9 +59,9 @@ public final class ProviderAssignments {
      * What a claim decided for one email.
      *
      * @param movedFrom the assignment that an uncertain email has left for another provider
-     * @param providerDeduplicates whether this attempt cannot cause a duplicate, and its provider would recognise the next
+     * @param isRepeatDeduplicated whether this attempt cannot cause a duplicate, and its provider would recognise the next
      */
-    public record Choice(Assignment assignment, @Nullable Assignment movedFrom, boolean providerDeduplicates) {}
+    public record Choice(Assignment assignment, @Nullable Assignment movedFrom, boolean isRepeatDeduplicated) {}
 
     /** The provider that was asked last, and its answer. */
     private record Placement(Route route, Decision decision) {}
@@ -124,7 +124,7 @@ public final class ProviderAssignments {
         boolean isMoved = mail.progress().uncertain() && !next.equals(before);
         chosen.put(
                 mail.id(),
-                new Choice(next, isMoved ? before : null, providerDeduplicates(mail, before, placement.route())));
+                new Choice(next, isMoved ? before : null, isRepeatDeduplicated(mail, before, placement.route())));
         // A first attempt without a fallback needs no record, so it costs no extra statement.
         if (!next.equals(stored) && (routes.size() > 1 || wasAttempted(mail))) {
             changed.put(mail.id(), next);
@@ -206,14 +206,14 @@ public final class ProviderAssignments {
     private Placement offer(Mail mail, Assignment before, Route route, boolean canFailOver) {
         return new Placement(
                 route,
-                route.admit(mail, () -> positions.of(mail), providerDeduplicates(mail, before, route), canFailOver));
+                route.admit(mail, () -> positions.of(mail), isRepeatDeduplicated(mail, before, route), canFailOver));
     }
 
     private Route otherThan(Route route) {
         return route.equals(routes.getFirst()) ? routes.getLast() : routes.getFirst();
     }
 
-    private static boolean providerDeduplicates(Mail mail, Assignment before, Route route) {
+    private static boolean isRepeatDeduplicated(Mail mail, Assignment before, Route route) {
         return route.recognisesRepeats()
                 && (!mail.progress().uncertain()
                         || (route.name().equals(before.provider())

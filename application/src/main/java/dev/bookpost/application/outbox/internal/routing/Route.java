@@ -28,5 +28,5 @@ public interface Route {
     boolean recognisesRepeats();
 
     /** See {@link FailurePolicy#admit}. */
-    Decision admit(Mail mail, Supplier<Position> position, boolean providerDeduplicates, boolean canFailOver);
+    Decision admit(Mail mail, Supplier<Position> position, boolean isRepeatDeduplicated, boolean canFailOver);
 }
