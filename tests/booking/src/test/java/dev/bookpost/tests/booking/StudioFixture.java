@@ -13,8 +13,9 @@ public abstract class StudioFixture {
     protected static final int WEEK = 7 * 24;
 
     /**
-     * Keeps a class's result and speed independent of the classes before it. Otherwise, one class's second operator would let
-     * another demote the owner, and each monthly report would cover hundreds of rooms.
+     * Deletes the resources, members and queued emails. Otherwise, one class's second operator would let another class
+     * demote the owner, and each monthly report would cover hundreds of rooms. The studio's settings, the owner and the
+     * history of emails and events remain.
      */
     @AfterAll
     static void emptyTheStudio() {
