@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.bootstrap.Settings;
+import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
@@ -17,6 +19,7 @@ import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.jdbc.TestService;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -220,13 +223,20 @@ class Format9UpgradeTest extends Format8UpgradeTest {
         Sql database = release().load();
         String former = expected("formerStaff").path("email").asText();
         String newcomer = expected("waitlistRequest").path("email").asText();
-        for (String address : List.of(former, newcomer)) { // The cleanup then finds the newcomer last.
+        for (String address : List.of(former, newcomer)) {
             database.execute(
                     "update member set created_at = now() - interval '31 days' where email = '" + address + "'");
         }
 
-        try (TestService service = start(database)) {
+        try (TestService service = start(database);
+                HikariDataSource pool = TestDatabase.pool(database.url())) {
             Eventually.until(() -> database.count("member where email = '" + newcomer + "'") == 0);
+
+            Instant monthAgo = Instant.now().minus(Duration.ofDays(30));
+            List<Member> stillToErase = new Database(pool)
+                    .transactions(() -> {})
+                    .call(tx -> tx.members().lockForgotten(monthAgo, 100));
+            assertThat(stillToErase).noneMatch(member -> member.email().value().equals(former));
 
             Client.Answer member = service.operator()
                     .get("/api/members/" + expected("formerStaff").path("id").asText());
