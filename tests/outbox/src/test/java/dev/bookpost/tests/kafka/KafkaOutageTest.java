@@ -64,9 +64,8 @@ class KafkaOutageTest extends OutageContract {
     /** Kafka keeps the publisher's order only within a partition. */
     @Test
     @Override
-    @SuppressWarnings("JUnitMethodInvoked")
-    protected // this override replaces the inherited test
-    void resets_take_freed_quota_before_a_newsletter() {
+    @SuppressWarnings("JUnitMethodInvoked") // this override replaces the inherited test
+    protected void resets_take_freed_quota_before_a_newsletter() {
         layout = new TopicLayout(1, null, null);
         super.resets_take_freed_quota_before_a_newsletter();
     }
