@@ -49,8 +49,8 @@ enum FailureKind {
     /** {@code 552 5.3.4 Message too big} */
     INVALID_MESSAGE(Cost.ATTEMPT_EVEN_WITH_RETRY_FOR, Integer.MAX_VALUE, Scope.EMAIL, Failover.NEVER),
     /**
-     * No reply after the whole message, so the provider may have the email. It counts whoever is at fault, which limits
-     * the duplicates. {@link Retries} makes an exception for a provider that deduplicates.
+     * No reply after the whole message, so the provider may have the email. It uses an attempt even if the email did
+     * not cause it, which limits duplicates. {@link Retries} makes an exception for a provider that deduplicates.
      */
     LOST_REPLY(Cost.ATTEMPT_EVEN_WITH_RETRY_FOR, 1, Scope.SENDER, Failover.IF_IT_LASTS);
 

@@ -89,12 +89,12 @@
  * untried gets one try. Then all ten are held, apart from a probe, whose interval grows from a second to five minutes.
  * They use no attempt and are never given up. When a probe is accepted, the rest are woken and sent.
  *
- * <p><b>Every email loses its reply.</b> Each lost reply counts, whoever is at fault, because each retry may deliver
- * another duplicate. The first one opens the breaker for all of the sender's emails. But the cause may be one message
- * or recipient, so emails bypass it until three recipients are affected. The second and third emails therefore use an
- * attempt too, and then all ten are held. The intervals between probes double from 15 seconds to 20 minutes, and
- * untried emails go first. Each probe that loses its reply uses an attempt. When a probe is accepted, the rest are
- * woken and sent, and those that lost a reply may arrive more than once.
+ * <p><b>Every email loses its reply.</b> Each lost reply uses an attempt, even if the email did not cause it, because
+ * each retry may deliver another duplicate. The first one opens the breaker for all of the sender's emails. But the
+ * cause may be one message or recipient, so emails bypass it until three recipients are affected. The second and third
+ * emails therefore use an attempt too, and then all ten are held. The intervals between probes double from 15 seconds
+ * to 20 minutes, and untried emails go first. Each probe that loses its reply uses an attempt. When a probe is
+ * accepted, the rest are woken and sent, and those that lost a reply may arrive more than once.
  *
  * <p>Meanwhile, an email's final attempt is withheld until an hour after its own first lost reply and after any other
  * email's latest. So these ten, tried one at a time, survive for over four hours, until each has used two attempts.
