@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,12 @@ public record Shell(Path directory, Map<String, String> environment) {
                 .filter(folder -> Files.isDirectory(folder.resolve(".mvn")))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("Run the tests inside the checkout"));
+    }
+
+    /** Returns the Java files of all tests, from the project's root. The launcher's search leaves out build output. */
+    public List<String> findTestSources() throws IOException, InterruptedException {
+        String find = "root=$0; source \"$root/scripts/build.sh\"; find_sources -path '*/src/test/*.java' -print";
+        return run("bash", "-ec", find, PROJECT.toString()).expect(0).lines().toList();
     }
 
     public Result run(String... command) throws IOException, InterruptedException {

@@ -28,13 +28,10 @@ class WhereToChangeTest {
 
     @BeforeAll
     static void read(@TempDir Path folder) throws Exception {
-        String findTests = "root=$0; source \"$root/scripts/build.sh\"; find_sources -path '*/src/test/java/*' -print";
         testFiles = new Shell(folder, Map.of())
-                .run("bash", "-ec", findTests, Shell.PROJECT.toString())
-                .expect(0)
-                .lines()
-                .filter(file -> file.endsWith("Test.java") || file.endsWith("Contract.java"))
-                .toList();
+                .findTestSources().stream()
+                        .filter(file -> file.endsWith("Test.java") || file.endsWith("Contract.java"))
+                        .toList();
         rows = Files.readAllLines(Shell.PROJECT.resolve("CONTRIBUTING.md")).stream()
                 .dropWhile(line -> !line.equals("| To change | Open | Tests |"))
                 .skip(2)

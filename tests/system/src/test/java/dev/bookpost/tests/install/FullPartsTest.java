@@ -26,13 +26,9 @@ class FullPartsTest {
                 .lines()
                 .filter(part -> !part.equals("standard"))
                 .toList();
-        String findTests = "root=$0; source \"$root/scripts/build.sh\"; find_sources -path '*/src/test/*.java' -print";
         Set<String> used = new HashSet<>();
 
-        for (String file : shell.run("bash", "-ec", findTests, Shell.PROJECT.toString())
-                .expect(0)
-                .lines()
-                .toList()) {
+        for (String file : shell.findTestSources()) {
             for (List<String> tags : tagsOfEachDeclaration(Files.readString(Shell.PROJECT.resolve(file)))) {
                 used.addAll(tags);
                 if (tags.contains("full")) {
