@@ -185,8 +185,4 @@ abstract class ReleasedCopiesContract extends ReleasedLibraryFixture {
     private static ConsoleClient showingContents(JdbcMailOutbox outbox) {
         return new ConsoleClient(() -> OutboxConsole.builder(outbox).showContents(true));
     }
-
-    private static String pageOf(JsonNode email) {
-        return "/mails/" + email.path("id").asText();
-    }
 }

@@ -74,8 +74,11 @@ abstract class ReleasedLibraryFixture {
     }
 
     static String consolePage(JdbcMailOutbox outbox, JsonNode email) {
-        return new ConsoleClient(() -> OutboxConsole.builder(outbox))
-                .page("/mails/" + email.path("id").asText());
+        return new ConsoleClient(() -> OutboxConsole.builder(outbox)).page(pageOf(email));
+    }
+
+    static String pageOf(JsonNode email) {
+        return "/mails/" + email.path("id").asText();
     }
 
     void assertReceived(JsonNode email) throws IOException {

@@ -132,7 +132,7 @@ class Format6UpgradeTest {
         }
     }
 
-    private static void awaitState(Sql database, String id, String state) {
+    static void awaitState(Sql database, String id, String state) {
         Eventually.until(() -> database.value("select state from email where id = '" + id + "'")
                 .equals(state));
     }

@@ -129,7 +129,7 @@ class Format9UpgradeTest extends Format8UpgradeTest {
             Browser pages = new Browser(service.operator());
             assertThat(awaitEmail(service, copy).getPlainText())
                     .contains(call.path("mentions").asText());
-            awaitSent(database, copy);
+            awaitState(database, copy, "SENT");
             assertThat(pages.open("/studio/day")).doesNotContain(entry);
 
             new JooqOutboxStore(pool, null).bounces().add(UUID.fromString(copy), BounceType.SOFT, "5.7.26");
@@ -151,7 +151,7 @@ class Format9UpgradeTest extends Format8UpgradeTest {
                 .hasSize(1);
 
         try (TestService service = start(database)) {
-            texts(expected("waiting")).forEach(id -> awaitSent(database, id));
+            texts(expected("waiting")).forEach(id -> awaitState(database, id, "SENT"));
             Browser pages = new Browser(service.operator());
             assertThat(calls).hasSize(2).allMatch(pages.open("/studio/day")::contains);
 
@@ -273,10 +273,6 @@ class Format9UpgradeTest extends Format8UpgradeTest {
         return service.operator().post("/api/outbox/" + id + "/resend", "");
     }
 
-    private static void awaitSent(Sql database, String id) {
-        Eventually.until(() -> database.count("email where state = 'SENT' and id = '" + id + "'") == 1);
-    }
-
     /** Waits for an email, and returns the recipient of each message that arrived for it. */
     private static List<String> recipientsOf(TestService service, String id) {
         awaitEmail(service, id);
@@ -290,7 +286,7 @@ class Format9UpgradeTest extends Format8UpgradeTest {
         String id = original.path("id").asText();
         List<String> copies = database.column("select copy_id from email_copy where original_id = '" + id + "'");
         assertThat(copies).as("copies of %s", id).hasSize(1);
-        awaitSent(database, copies.getFirst());
+        awaitState(database, copies.getFirst(), "SENT");
         Email copy = awaitEmail(service, copies.getFirst());
 
         assertThat(recipientsOf(service, copies.getFirst()))
