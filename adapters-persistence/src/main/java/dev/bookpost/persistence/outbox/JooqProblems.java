@@ -123,9 +123,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
                 .limit(1)
                 .fetch()
                 .isNotEmpty();
-        Condition isOverdue = DSL.coalesce(EMAIL_OUTBOX.PUBLISHED_AT, EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
-                .lt(currentInstant().sub(DayToSecond.valueOf(DelayRule.OVERDUE_AFTER)));
-        List<DelayRule.Marked> marked = db.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.WAIT_CAUSE, DSL.field(isOverdue))
+        List<DelayRule.Marked> marked = db.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.WAIT_CAUSE)
                 .from(EMAIL_OUTBOX)
                 .where(
                         EMAIL_OUTBOX.WAIT_PARTY.isNotNull(),

@@ -106,9 +106,7 @@ record JooqWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
 
     @Override
     public List<DelayRule.Marked> marked() {
-        Condition isOverdue = DSL.coalesce(EMAIL_OUTBOX.PUBLISHED_AT, EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
-                .lt(ago(DelayRule.OVERDUE_AFTER));
-        return db.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.WAIT_CAUSE, DSL.field(isOverdue))
+        return db.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.WAIT_CAUSE)
                 .from(EMAIL_OUTBOX)
                 .where(EMAIL_OUTBOX.WAIT_PARTY.isNotNull(), EMAIL_OUTBOX.WAITING_SINCE.lt(LONG_AGO), HAS_CURRENT_MARK)
                 .andNot(EMAIL_OUTBOX.DEAD)

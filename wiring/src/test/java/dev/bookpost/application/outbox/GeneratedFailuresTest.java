@@ -31,11 +31,11 @@ class GeneratedFailuresTest {
 
     /**
      * A refusing fallback kept emails from a recovered primary, another process's acceptances woke nobody, and one sender's quota
-     * paused the others for two minutes.
+     * paused the others for two minutes. A retry waited behind 3,000 emails under "Sending normally".
      */
     @Test
     void the_promises_hold_for_seeds_that_found_bugs() {
-        check(LongStream.of(2_788, 2_012, 3_352, 5_043, 1_702, 61_847));
+        check(LongStream.of(2_788, 2_012, 3_352, 5_043, 1_702, 61_847, 901_093));
     }
 
     /** A rate limit woke the whole backlog every second, and emails were woken faster than they were claimed, or without end. */

@@ -95,7 +95,7 @@ final class HeadlinePromises {
         return attempt.outcome() instanceof SendOutcome.Delivered;
     }
 
-    /** It failed minutes ago, has used no attempt, and is not just waiting for its place in the queue. */
+    /** It failed minutes ago, and has used no attempt. */
     private boolean isStuck(SimulatedEmail email) {
         return email.endedAt == null
                 && !email.tries.isEmpty()
@@ -103,8 +103,7 @@ final class HeadlinePromises {
                 && email.stored.progress().attempts() == 0
                 && email.tries.stream().allMatch(ReportPromises::isNoMatterOfPace)
                 && email.tries.getFirst().at().plus(CLEARLY_DELAYED_AFTER).compareTo(simulation.now()) < 0
-                && databaseDownAt.plus(CLEARLY_DELAYED_AFTER).compareTo(simulation.now()) < 0
-                && simulation.store.nextAttemptOf(email.id).isAfter(simulation.store.now());
+                && databaseDownAt.plus(CLEARLY_DELAYED_AFTER).compareTo(simulation.now()) < 0;
     }
 
     private boolean isRecent(Duration time) {

@@ -121,13 +121,10 @@ final class SimulatedWaits implements WaitRepository, DelayRule.Source {
     @Override
     public List<DelayRule.Marked> marked() {
         Instant longAgo = longAgo();
-        Instant overdue = store.now().minus(DelayRule.OVERDUE_AFTER);
+
         return marks.entrySet().stream()
                 .filter(mark -> mark.getValue().since().isBefore(longAgo))
-                .map(mark -> new DelayRule.Marked(
-                        mark.getKey(),
-                        mark.getValue().cause(),
-                        store.nextAttemptOf(mark.getKey()).isBefore(overdue)))
+                .map(mark -> new DelayRule.Marked(mark.getKey(), mark.getValue().cause()))
                 .toList();
     }
 

@@ -139,6 +139,15 @@ abstract class WaitContract extends StoreFixture {
     }
 
     @Test
+    void a_retry_that_waits_behind_other_emails_is_delayed() {
+        waiting(new Wait("UNKNOWN", Wait.NOT_HELD));
+        database.passTime(HOUR.multipliedBy(2));
+        end(commit(welcome(ANN)), OutboxContract.ended(MailState.SENT, null), null);
+
+        assertThat(outbox.delayed().count()).isOne();
+    }
+
+    @Test
     void waking_takes_one_party_in_batches_and_leaves_leases_alone() {
         UUID leased = waiting(new Wait("QUOTA", 7));
         database.passTime(HOUR);

@@ -109,9 +109,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
         // While nothing was being sent, emails counted as delayed even before they were marked.
         boolean wasSending =
                 db.fetchExists(Lane.index(db), OverviewQuery.IS_SENT, EMAIL.NEXT_ATTEMPT_AT.between(from, time));
-        Condition isOverdue =
-                DSL.coalesce(EMAIL.PUBLISHED_AT, EMAIL.NEXT_ATTEMPT_AT).lt(Sql.ago(DelayRule.OVERDUE_AFTER));
-        List<DelayRule.Marked> marked = db.select(EMAIL.ID, EMAIL.WAIT_CAUSE, DSL.field(isOverdue))
+        List<DelayRule.Marked> marked = db.select(EMAIL.ID, EMAIL.WAIT_CAUSE)
                 .from(Sql.forceIndex(db, EMAIL, "by_wait"))
                 .where(
                         EMAIL.WAIT_PARTY.isNotNull(),

@@ -140,9 +140,7 @@ record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
 
     @Override
     public List<DelayRule.Marked> marked() {
-        Condition isOverdue =
-                DSL.coalesce(EMAIL.PUBLISHED_AT, EMAIL.NEXT_ATTEMPT_AT).lt(Sql.ago(DelayRule.OVERDUE_AFTER));
-        return db.select(EMAIL.ID, EMAIL.WAIT_CAUSE, DSL.field(isOverdue))
+        return db.select(EMAIL.ID, EMAIL.WAIT_CAUSE)
                 .from(index())
                 .where(EMAIL.WAIT_PARTY.ge(Wait.NOT_HELD), EMAIL.WAITING_SINCE.lt(LONG_AGO), HAS_CURRENT_MARK)
                 .and(EMAIL.LANE.notIn(Lane.DEAD.name(), Lane.FINISHED.name()))

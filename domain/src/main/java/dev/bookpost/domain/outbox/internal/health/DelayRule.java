@@ -3,7 +3,6 @@ package dev.bookpost.domain.outbox.internal.health;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailDesk;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>The count stops at 10,001. It leaves out greylisted emails for an hour, and those to an unknown domain
  * ({@code 4.1.2}) while there are at most two. If any email was sent in the last two minutes, it also leaves out those
- * that wait for a rate limit, and those whose retry is over a minute overdue, as happens in a long queue.
+ * that wait for a rate limit. An email whose retry waits behind a long queue is counted.
  */
 @NullMarked
 public final class DelayRule {
@@ -26,17 +25,10 @@ public final class DelayRule {
     public static final String SENDER = "SENDER";
     public static final String THROTTLING = "THROTTLING";
 
-    /** A marked email that has been due for this long is waiting for its place in the queue. */
-    public static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
-
     private DelayRule() {}
 
-    /**
-     * An email that was marked more than {@link DelayedEmails#AFTER} ago.
-     *
-     * @param isOverdue see {@link #OVERDUE_AFTER}
-     */
-    public record Marked(UUID id, String cause, boolean isOverdue) {}
+    /** An email that was marked more than {@link DelayedEmails#AFTER} ago. */
+    public record Marked(UUID id, String cause) {}
 
     /** What the rule reads from a store. */
     public interface Source {
@@ -52,7 +44,7 @@ public final class DelayRule {
     }
 
     /**
-     * Counts the delayed emails. While others are being sent, throttled and overdue ones only wait for their place in the queue.
+     * Counts the delayed emails. While others are being sent, throttled ones only wait for their place in the queue.
      * While none are, as with a wrong password, the emails that were never claimed wait for the same failure.
      */
     public static DelayedEmails apply(Source store) {
@@ -74,8 +66,7 @@ public final class DelayRule {
         boolean isSending = !marked.isEmpty() && store.isSending();
         Map<String, List<UUID>> byCause = marked.stream()
                 .filter(email -> !email.cause().equals(GREYLISTING))
-                .filter(email ->
-                        !isSending || !(email.isOverdue() || email.cause().equals(THROTTLING)))
+                .filter(email -> !isSending || !email.cause().equals(THROTTLING))
                 .collect(Collectors.groupingBy(
                         Marked::cause, TreeMap::new, Collectors.mapping(Marked::id, Collectors.toList())));
         if (byCause.containsKey(UnknownDomains.CAUSE)
