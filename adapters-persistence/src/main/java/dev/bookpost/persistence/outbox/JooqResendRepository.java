@@ -65,6 +65,7 @@ final class JooqResendRepository extends SqlResendRepository {
                     EMAIL_KEPT.KEEP_UNTIL,
                     EMAIL_KEPT.OMITTED,
                     DSL.condition(EMAIL_KEPT.FROM_APPLICATION),
+                    storedSize(EMAIL_KEPT.PAYLOAD).plus(storedSize(EMAIL_KEPT.SHARED_PAYLOAD)),
                     new ResendTables.Contents(
                             asString(EMAIL_KEPT.PAYLOAD, "own"),
                             asString(EMAIL_KEPT.SHARED_PAYLOAD, "shared"),
@@ -90,6 +91,10 @@ final class JooqResendRepository extends SqlResendRepository {
 
     private static Field<String> asString(Field<JSONB> json, String alias) {
         return json.cast(SQLDataType.VARCHAR).as(alias);
+    }
+
+    private static Field<Integer> storedSize(Field<JSONB> json) {
+        return DSL.coalesce(DSL.function("pg_column_size", Integer.class, json), DSL.inline(0));
     }
 
     @Override

@@ -109,6 +109,16 @@ public interface MailDesk {
     int discardDead(Collection<UUID> ids, UUID act, EmailAddress operator);
 
     /**
+     * Splits the ids so that discarding one part deletes a limited number of bytes. By default there is one part.
+     *
+     * @hidden
+     */
+    @Internal
+    default List<List<UUID>> inPortions(List<UUID> ids) {
+        return List.of(ids);
+    }
+
+    /**
      * What an operator did.
      *
      * @param mails how many it concerned; 0: it was about the outbox

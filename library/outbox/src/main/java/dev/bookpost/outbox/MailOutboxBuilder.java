@@ -404,7 +404,8 @@ public final class MailOutboxBuilder {
 
     /**
      * Sets how long a sent email can be read in the console and {@linkplain JdbcMailOutbox#resend resent}, up to the {@link #retention}.
-     * By default, or with zero, contents are deleted at once. Use the same value in every process that sends, and mark emails with
+     * By default, a process keeps nothing, and leaves alone what others have kept. A shorter period, or zero, also applies to what is
+     * already kept, once this process starts sending. Mark emails with
      * codes or reset links as {@linkplain OutgoingEmail#sensitive sensitive}.
      */
     public MailOutboxBuilder keepContents(Duration period) {

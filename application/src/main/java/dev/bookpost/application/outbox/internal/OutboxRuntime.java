@@ -16,6 +16,7 @@ import dev.bookpost.application.outbox.internal.events.ReadBouncesUseCase;
 import dev.bookpost.application.outbox.internal.events.ReceiveEventsUseCase;
 import dev.bookpost.application.outbox.internal.events.RecordEventUseCase;
 import dev.bookpost.application.outbox.internal.events.WatchedMailbox;
+import dev.bookpost.application.outbox.internal.resend.KeptRetention;
 import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BusyRecipient;
@@ -161,7 +162,9 @@ public final class OutboxRuntime implements AutoCloseable {
         }
         if (adapters.appliesRetention()) {
             running.everyUntilShutdown(
-                    Collections.max(List.of(RETENTION_PERIOD, poll())), () -> true, this::applyRetention);
+                    Collections.max(List.of(RETENTION_PERIOD, poll())),
+                    () -> true,
+                    () -> applyRetention(!adapters.providers().isEmpty()));
         }
         OutboxAdapters.Mailbox mailbox = adapters.mailbox();
         if (mailbox != null) {
@@ -178,13 +181,10 @@ public final class OutboxRuntime implements AutoCloseable {
     }
 
     /** Contents come first, because an erasure finds them through their history. */
-    private void applyRetention() {
+    private void applyRetention(boolean sendsEmails) {
         try {
             if (store instanceof DeskTransactions desks) {
-                repeatWhile(() -> desks.manage(desk -> desk.resends()
-                        .filter(kept ->
-                                kept.applyRetention(keeping, desk.now().minus(options.retention()), RETENTION_BATCH))
-                        .isPresent()));
+                new KeptRetention(desks, keeping, options.retention()).run(sendsEmails);
             }
         } finally {
             repeatWhile(() -> store.applyRetention(options.retention(), RETENTION_BATCH) == RETENTION_BATCH);

@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.jdbc.Jdbc;
@@ -178,10 +179,11 @@ public abstract class LargeConsoleContract extends StoreFixture {
 
     private long readsOfRetention() {
         reads.set(0);
-        counting((OperatorStore) database.store)
-                .manage(desk -> desk.resends()
-                        .orElseThrow()
-                        .applyRetention(KeepPolicy.of(WEEK, WEEK, Set.of()), Instant.EPOCH, 500));
+        counting((OperatorStore) database.store).manage(desk -> {
+            ResendRepository kept = desk.resends().orElseThrow();
+            return List.of(
+                    kept.shorten(KeepPolicy.of(WEEK, WEEK, Set.of()), 500), kept.deleteEnded(Instant.EPOCH, 500));
+        });
         return reads.get();
     }
 

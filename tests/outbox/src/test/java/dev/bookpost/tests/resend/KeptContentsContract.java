@@ -2,8 +2,11 @@ package dev.bookpost.tests.resend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.outbox.internal.resend.KeptRetention;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
@@ -11,6 +14,7 @@ import dev.bookpost.outbox.ResendResult;
 import dev.bookpost.outbox.ResendResult.Outcome;
 import dev.bookpost.smtp.outbox.internal.mime.StoredMessage;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.store.StoreFixture;
@@ -21,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -202,13 +207,34 @@ abstract class KeptContentsContract extends StoreFixture {
     }
 
     @Test
-    void removing_the_option_deletes_what_is_kept() {
+    void a_process_without_the_option_deletes_only_the_contents_that_have_ended() {
         send(secret(ANN));
-        assertThat(database.dump()).contains(SECRET);
+        database.ageKept(WEEK);
+        UUID recent = send(welcome(ANN));
 
         outbox = builderFor(database.store).build();
-
         awaitDeletion();
+        outbox.close();
+        new KeptRetention((OperatorStore) database.store, KeepPolicy.of(null, WEEK, Set.of("booking")), WEEK).run(true);
+
+        assertThat(console.page("/mails/" + recent + "/preview")).contains("Hello");
+    }
+
+    @Test
+    void zero_deletes_what_is_kept_in_a_process_that_sends_and_logs_how_much() {
+        List.of(secret(ANN), secret(BOB), secret(ANN).sensitive()).forEach(this::send);
+        KeptRetention zero =
+                new KeptRetention((OperatorStore) database.store, KeepPolicy.of(Duration.ZERO, WEEK, Set.of()), WEEK);
+
+        zero.run(false);
+        assertThat(database.dump()).as("after a process that does not send").contains(SECRET);
+
+        try (LogRecorder log = new LogRecorder(KeptRetention.class.getName())) {
+            outbox = builder().keepContents(Duration.ZERO).build();
+            awaitDeletion();
+            zero.run(true);
+            assertThat(log.messages()).singleElement().asString().contains("keep-contents", ": 2");
+        }
     }
 
     @Test

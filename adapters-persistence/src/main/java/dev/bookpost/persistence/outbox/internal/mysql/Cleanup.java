@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Cleanup(DSLContext db, Instant before) {
 
-    /** Returns the size of the larger batch. Locked emails count too, unless nothing else was left in it. */
+    /** Returns the limit if there may be more to do. Locked emails count too, unless nothing else was left in their batch. */
     int apply(int limit) {
         for (TableField<?, Instant> seenAt :
                 List.of(DISPATCHER.SEEN_AT, MAILBOX_FAILURE.SEEN_AT, PROVIDER.SEEN_AT, ACT.ACTED_AT)) {
@@ -35,9 +35,14 @@ record Cleanup(DSLContext db, Instant before) {
         Sql.deleteFew(db, CAPTURE, CAPTURE.CAPTURED_AT.lt(before));
         Sql.delete(db, DELIVERY.EMAIL_ID, orphanedDeliveries(limit));
         List<UUID> dead = findOld(Lane.DEAD, limit);
-        List<UUID> discarded = Sql.lockAvailable(db, EMAIL.ID, dead, isOld(Lane.DEAD));
+        List<UUID> locked = Sql.lockAvailable(db, EMAIL.ID, dead, isOld(Lane.DEAD));
+        List<UUID> discarded =
+                new Contents(db).inPortions(locked).stream().findFirst().orElse(List.of());
         new EmailWrites(db).discard(discarded, Reason.TOO_OLD);
-        new Contents(db).deleteUnused();
+        if (discarded.size() < locked.size() || new Contents(db).deleteUnused()) {
+            return limit;
+        }
+
         // Last, because an enqueue with one of these keys has to wait for our commit.
         List<UUID> finished = findOld(Lane.FINISHED, limit);
         int deleted = deleteWithKeys(Sql.lockAvailable(db, EMAIL.ID, finished, isOld(Lane.FINISHED)));

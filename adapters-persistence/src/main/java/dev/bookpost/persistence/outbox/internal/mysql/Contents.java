@@ -5,13 +5,16 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EM
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.internal.storage.Portions;
 import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jooq.DSLContext;
+import org.jooq.Records;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -76,23 +79,44 @@ record Contents(DSLContext db) {
         return db.select(CONTENT.PAYLOAD).from(CONTENT).where(CONTENT.ID.eq(id)).fetchOptional(CONTENT.PAYLOAD);
     }
 
-    /** Deletes those that no email uses. It looks only after locking them, because an enqueue may be adding one. */
-    void deleteIfUnused(Collection<UUID> ids) {
+    /** Deletes those that no email uses, and counts them. It looks only after locking them, because an enqueue may be adding one. */
+    int deleteIfUnused(Collection<UUID> ids) {
         List<UUID> unused = new ArrayList<>(Sql.lockAvailable(db, CONTENT.ID, ids, DSL.noCondition()));
         if (!unused.isEmpty()) {
             unused.removeAll(db.fetchValues(
                     DSL.selectDistinct(EMAIL.CONTENT_ID).from(byContent()).where(EMAIL.CONTENT_ID.in(unused))));
             Sql.delete(db, CONTENT.ID, unused);
         }
+        return unused.size();
     }
 
-    /** Deletes the contents that were missed, because their last emails ended at the same time or were withdrawn. */
-    void deleteUnused() {
-        Sql.batches(db.select(CONTENT.ID)
-                        .from(CONTENT)
-                        .whereNotExists(DSL.selectOne().from(byContent()).where(EMAIL.CONTENT_ID.eq(CONTENT.ID)))
-                        .fetch(CONTENT.ID))
-                .forEach(this::deleteIfUnused);
+    /**
+     * Deletes one portion of the contents that were missed, because their last emails ended at the same time or were withdrawn.
+     *
+     * @return whether it deleted any, and more are left
+     */
+    boolean deleteUnused() {
+        List<Stored> unused = db.select(CONTENT.ID, CONTENT.PAYLOAD_BYTES)
+                .from(CONTENT)
+                .whereNotExists(DSL.selectOne().from(byContent()).where(EMAIL.CONTENT_ID.eq(CONTENT.ID)))
+                .fetch(Records.mapping(Stored::new));
+        List<UUID> portion =
+                Portions.first(unused, Stored::bytes).stream().map(Stored::id).toList();
+        int deleted =
+                Sql.batches(portion).stream().mapToInt(this::deleteIfUnused).sum();
+        return deleted > 0 && portion.size() < unused.size();
+    }
+
+    /** Splits emails by the size of their contents, which is still known after they have ended. */
+    List<List<UUID>> inPortions(List<UUID> emailIds) {
+        if (emailIds.isEmpty()) {
+            return List.of();
+        }
+        Map<UUID, Integer> bytes = db.select(EMAIL.ID, EMAIL.PAYLOAD_BYTES)
+                .from(Sql.byKey(db, EMAIL))
+                .where(EMAIL.ID.in(emailIds))
+                .collect(Records.intoMap());
+        return Portions.of(emailIds, id -> bytes.getOrDefault(id, 0));
     }
 
     private Table<?> byContent() {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jooq.Condition;
@@ -85,8 +86,11 @@ final class Erasure {
                 .where(EMAIL.RECIPIENT.eq(address))
                 .fetch(EMAIL.ID));
         KeyRanges.forEach(transactions, DEDUP.DEDUP_KEY, this::deleteKeysWithoutEmail);
+        boolean hasUnused = true;
+        while (hasUnused) {
+            hasUnused = transactions.call(db -> new Contents(db).deleteUnused());
+        }
         transactions.run(db -> {
-            new Contents(db).deleteUnused();
             new Acts(db).eraseOperator(address);
             MysqlOutboxStore.tally(db).erase(address);
             Sql.deleteFew(db, CAPTURE, MysqlOutboxStore.CAPTURES.names(address));
@@ -96,7 +100,13 @@ final class Erasure {
     }
 
     private void eraseFromEmails(Function<DSLContext, List<UUID>> query) {
-        Sql.batches(transactions.call(query)).forEach(batch -> transactions.run(db -> eraseFromBatch(db, batch)));
+        Sql.batches(transactions.call(query)).forEach(batch -> inPortions(batch, this::eraseFromBatch));
+    }
+
+    private void inPortions(List<UUID> ids, BiConsumer<DSLContext, List<UUID>> work) {
+        transactions
+                .call(db -> new Contents(db).inPortions(ids))
+                .forEach(portion -> transactions.run(db -> work.accept(db, portion)));
     }
 
     private void eraseFromBatch(DSLContext db, List<UUID> ids) {

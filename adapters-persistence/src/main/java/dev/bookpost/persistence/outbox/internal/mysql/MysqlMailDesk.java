@@ -119,6 +119,11 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
         return discard(ids, Lane.DEAD.hasEmail(), act, operator);
     }
 
+    @Override
+    public List<List<UUID>> inPortions(List<UUID> ids) {
+        return new Contents(db).inPortions(ids);
+    }
+
     private int discard(Collection<UUID> ids, Condition isAllowed, UUID act, String operator) {
         List<UUID> locked = Sql.lock(db, EMAIL.ID, ids, isAllowed);
         for (List<UUID> batch : Sql.batches(locked)) {

@@ -36,6 +36,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class MysqlResendRepository extends SqlResendRepository {
 
+    /** Measuring the contents would read them. An email keeps their size when it ends, and without it they count as the largest. */
+    private static final Field<Integer> KEPT_BYTES = DSL.coalesce(
+            DSL.field(DSL.select(DSL.least(EMAIL.PAYLOAD_BYTES, DSL.inline(KeepPolicy.MAX_BYTES)))
+                    .from(EMAIL)
+                    .where(EMAIL.ID.eq(KEPT.EMAIL_ID))),
+            DSL.inline(KeepPolicy.MAX_BYTES));
+
     private static final ResendTables TABLES = new ResendTables(
             new ResendTables.Emails(
                     EMAIL.ID,
@@ -52,6 +59,7 @@ final class MysqlResendRepository extends SqlResendRepository {
                     KEPT.KEEP_UNTIL,
                     KEPT.OMITTED,
                     DSL.trueCondition(),
+                    KEPT_BYTES,
                     new ResendTables.Contents(
                             KEPT.PAYLOAD, KEPT.SHARED_PAYLOAD, KEPT.VERSION, KEPT.BULK, KEPT.EXPIRES_AT)),
             new ResendTables.Links(COPY.COPY_ID, COPY.ORIGINAL_ID, COPY.FIRST_ID, COPY.FIRST_SEQ, COPY.COPIED_AT),

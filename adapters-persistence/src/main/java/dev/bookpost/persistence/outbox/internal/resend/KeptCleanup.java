@@ -2,6 +2,8 @@ package dev.bookpost.persistence.outbox.internal.resend;
 
 import static dev.bookpost.persistence.outbox.internal.resend.ResendTables.tableOf;
 
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository.Shortened;
+import dev.bookpost.domain.outbox.internal.storage.Portions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -12,24 +14,30 @@ import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record2;
 import org.jooq.Records;
 import org.jooq.TableField;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
-/** Deletes kept contents and links. Each statement has a limit, which also satisfies MySQL's sql_safe_updates. */
+/**
+ * Deletes kept contents and links. A method that finds its own rows changes one {@linkplain Portions portion} of them. Each statement
+ * has a limit, which also satisfies MySQL's sql_safe_updates.
+ */
 @NullMarked
 record KeptCleanup(DSLContext db, ResendTables tables) {
 
-    /** Gives these rows a shorter period, if theirs is longer, and returns how many it changed. */
-    int shorten(Condition which, Duration period, Field<Instant> newEnd, int limit) {
+    /** Gives these rows a shorter period, if theirs is longer. */
+    Shortened shorten(Condition which, Duration period, Field<Instant> newEnd, int limit) {
         ResendTables.Kept kept = tables.kept();
-        List<UUID> ids = db.select(kept.id())
+        Condition losesTime = kept.omitted().isNull().and(kept.until().gt(newEnd));
+        Map<UUID, Boolean> found = db.select(kept.id(), DSL.field(losesTime))
                 .from(tableOf(kept.id()))
                 .where(which, kept.periodMillis().gt(period.toMillis()))
                 .orderBy(kept.periodMillis())
                 .limit(limit)
-                .fetch(kept.id());
+                .collect(Records.intoMap());
+        List<UUID> ids = firstPortion(found.keySet());
         if (!ids.isEmpty()) {
             db.update(tableOf(kept.id()))
                     .set(kept.periodMillis(), period.toMillis())
@@ -38,7 +46,22 @@ record KeptCleanup(DSLContext db, ResendTables tables) {
                     .limit(limit)
                     .execute();
         }
-        return ids.size();
+        return new Shortened(
+                (int) ids.stream().filter(id -> found.getOrDefault(id, false)).count(), !ids.isEmpty());
+    }
+
+    private List<UUID> firstPortion(Collection<UUID> ids) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        ResendTables.Kept kept = tables.kept();
+        List<Record2<UUID, Integer>> sizes = db.select(kept.id(), kept.bytes())
+                .from(tableOf(kept.id()))
+                .where(kept.id().in(ids))
+                .fetch();
+        return Portions.first(sizes, Record2::value2).stream()
+                .map(Record2::value1)
+                .toList();
     }
 
     /** Reads the rows that end first. History is deleted oldest first too, so these are the ones that can have lost theirs. */
@@ -57,10 +80,10 @@ record KeptCleanup(DSLContext db, ResendTables tables) {
                 .from(tableOf(emailId))
                 .where(emailId.in(isOver.keySet()))
                 .fetchSet(emailId);
-        return delete(isOver.entrySet().stream()
+        return delete(firstPortion(isOver.entrySet().stream()
                 .filter(row -> row.getValue() || !withHistory.contains(row.getKey()))
                 .map(Map.Entry::getKey)
-                .toList());
+                .toList()));
     }
 
     /** Deletes the contents that were left when an earlier release erased their recipient. It reads only the erased history. */
@@ -71,13 +94,13 @@ record KeptCleanup(DSLContext db, ResendTables tables) {
             return 0;
         }
         // An erased recipient is empty, and MariaDB's EMPTY_STRING_IS_NULL would read an empty literal as null.
-        return delete(db.select(emails.id())
+        return delete(firstPortion(db.select(emails.id())
                 .from(tableOf(emails.id()))
                 .where(emails.recipient().eq(DSL.field("left('x', 0)", String.class)))
                 .and(DSL.field(DSL.select(keptId).from(tableOf(keptId)).where(keptId.eq(emails.id())))
                         .isNotNull())
                 .limit(limit)
-                .fetch(emails.id()));
+                .fetch(emails.id())));
     }
 
     int delete(Collection<UUID> ids) {
@@ -88,11 +111,23 @@ record KeptCleanup(DSLContext db, ResendTables tables) {
         return ids.size();
     }
 
+    /** A link stays while its copy has a history, because it says whether a later copy has repaired that one. */
     int deleteLinks(Instant before, int limit) {
         ResendTables.Links links = tables.links();
-        return db.deleteFrom(tableOf(links.copyId()))
+        TableField<?, UUID> emailId = tables.emails().id();
+        List<UUID> ids = db.select(links.copyId())
+                .from(tableOf(links.copyId()))
                 .where(links.copiedAt().lt(before))
+                .and(DSL.field(DSL.selectCount().from(tableOf(emailId)).where(emailId.eq(links.copyId())))
+                        .eq(0))
                 .limit(limit)
-                .execute();
+                .fetch(links.copyId());
+        if (!ids.isEmpty()) {
+            db.deleteFrom(tableOf(links.copyId()))
+                    .where(links.copyId().in(ids))
+                    .limit(limit)
+                    .execute();
+        }
+        return ids.size();
     }
 }

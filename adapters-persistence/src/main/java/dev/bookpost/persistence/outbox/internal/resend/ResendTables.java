@@ -44,6 +44,7 @@ public record ResendTables(
      * The kept contents.
      *
      * @param isFromApplication false for the booking service's own emails
+     * @param bytes the size of a row's contents, without reading them
      */
     public record Kept(
             TableField<?, UUID> id,
@@ -51,6 +52,7 @@ public record ResendTables(
             Field<Instant> until,
             Field<String> omitted,
             Condition isFromApplication,
+            Field<Integer> bytes,
             Contents contents) {}
 
     /** The columns of a dead or a kept email that make up its {@link StoredContents}. */

@@ -1,12 +1,14 @@
 package dev.bookpost.persistence.outbox.internal.resend;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.exception.DataAccessException;
@@ -48,13 +50,18 @@ final class Savepoints {
 
     /** Returns the work's result, or false if the database user may not do it. */
     static boolean ifPermitted(DSLContext db, BooleanSupplier work) {
-        AtomicBoolean result = new AtomicBoolean();
-        attempt(db, () -> result.set(work.getAsBoolean()))
+        return ifPermitted(db, work::getAsBoolean, false);
+    }
+
+    /** Returns the work's result, or the other value if the database user may not do it. */
+    static <T> T ifPermitted(DSLContext db, Supplier<T> work, T ifDenied) {
+        AtomicReference<T> result = new AtomicReference<>(ifDenied);
+        attempt(db, () -> result.set(work.get()))
                 .filter(failure -> !isDenied(failure))
                 .ifPresent(failure -> {
                     throw failure;
                 });
-        return result.get();
+        return requireNonNull(result.get());
     }
 
     static boolean isDenied(DataAccessException failure) {

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository.Shortened;
 import dev.bookpost.domain.outbox.internal.resend.StoredContents;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,24 +79,25 @@ public abstract class SqlResendRepository implements ResendRepository {
     }
 
     @Override
-    public boolean applyRetention(KeepPolicy policy, Instant historyStart, int limit) {
+    public boolean deleteEnded(Instant historyStart, int limit) {
         KeptCleanup cleanup = new KeptCleanup(db, tables);
-        return Savepoints.ifPermitted(
-                        db,
-                        () -> cleanup.deleteOutdated(limit) > 0
-                                || shorten(cleanup, policy, limit) > 0
-                                || cleanup.deleteErased(limit) == limit)
+        return Savepoints.ifPermitted(db, () -> cleanup.deleteOutdated(limit) > 0 || cleanup.deleteErased(limit) > 0)
                 || Savepoints.ifPermitted(db, () -> cleanup.deleteLinks(historyStart, limit) == limit);
     }
 
-    private int shorten(KeptCleanup cleanup, KeepPolicy policy, int limit) {
-        int rows = cleanup.shorten(
-                kept.isFromApplication(), policy.applicationPeriod(), keptAtPlus(policy.applicationPeriod()), limit);
-        if (!policy.serviceKinds().isEmpty()) {
-            rows += cleanup.shorten(
-                    kept.isFromApplication().not(), policy.servicePeriod(), keptAtPlus(policy.servicePeriod()), limit);
-        }
-        return rows;
+    @Override
+    public Shortened shorten(KeepPolicy policy, int limit) {
+        Shortened ofApplications = shorten(kept.isFromApplication(), policy.applicationPeriod(), limit);
+        return ofApplications.mayHaveMore() || policy.serviceKinds().isEmpty()
+                ? ofApplications
+                : shorten(kept.isFromApplication().not(), policy.servicePeriod(), limit);
+    }
+
+    private Shortened shorten(Condition which, Duration period, int limit) {
+        return Savepoints.ifPermitted(
+                db,
+                () -> new KeptCleanup(db, tables).shorten(which, period, keptAtPlus(period), limit),
+                new Shortened(0, false));
     }
 
     /** Deletes the contents of erased emails, and of their copies to other addresses. A user who may not do that keeps none. */

@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToIntBiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -406,12 +407,22 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     public BulkResult discardAll(DeadBatches selection, boolean dryRun, int limit) {
         operator.requireMayChange();
         UUID act = UUID.randomUUID();
-        return selection.inBatches(transactions, limit, false, ids -> dryRun ? ids.size() : discardDead(ids, act));
+        return selection.inBatches(
+                transactions,
+                limit,
+                false,
+                ids -> dryRun
+                        ? ids.size()
+                        : discard(ids, (desk, portion) -> desk.discardDead(portion, act, operator.name())));
     }
 
-    private int discardDead(List<UUID> ids, UUID act) {
-        int discarded = change(desk -> desk.discardDead(ids, act, operator.name()));
-        ids.forEach(onDiscard);
+    /** Discards the emails in as many transactions as their size requires, and returns how many the action took. */
+    int discard(List<UUID> ids, ToIntBiFunction<MailDesk, List<UUID>> action) {
+        int discarded = 0;
+        for (List<UUID> portion : transactions.manage(desk -> desk.inPortions(ids))) {
+            discarded += change(desk -> action.applyAsInt(desk, portion));
+            portion.forEach(onDiscard);
+        }
         return discarded;
     }
 

@@ -62,10 +62,10 @@ public record QueuedEmails(
 
     private int discard(List<TrackedMail> batch, UUID act) {
         List<UUID> ids = batch.stream().map(TrackedMail::id).toList();
-        int discarded = operations.change(
-                desk -> desk.discard(ids, act, operations.operator().name()));
-        ids.forEach(operations.onDiscard());
-        return discarded;
+        return operations.discard(
+                ids,
+                (desk, portion) ->
+                        desk.discard(portion, act, operations.operator().name()));
     }
 
     private int count() {

@@ -41,6 +41,13 @@ public interface ResendRepository {
     /** The undelivered emails in a range of sequence numbers, oldest first, and the end of that range. */
     record Window(List<UUID> ids, long lastSeq) {}
 
+    /**
+     * What one call of {@link #shorten} has done.
+     *
+     * @param emails how many emails now lose their contents sooner
+     */
+    record Shortened(int emails, boolean mayHaveMore) {}
+
     /** Returns the database's error if this user could not read and delete what it keeps. The transaction stays usable. */
     Optional<String> checkPrivileges();
 
@@ -51,13 +58,16 @@ public interface ResendRepository {
      */
     Optional<String> keep(List<UUID> ids, KeepPolicy policy);
 
+    /** Applies the policy's periods to a limited amount of the contents that were kept for longer. */
+    Shortened shorten(KeepPolicy policy, int limit);
+
     /**
-     * Applies a shortened period to what is kept, and deletes the contents that are past their period, or whose history is
-     * erased or gone. It also deletes the links that are older than the history.
+     * Deletes a limited amount of the contents that are past their period, or whose history is erased or gone. It then deletes the
+     * links of the copies whose history is gone.
      *
-     * @return whether there may be more to do than the limit allowed
+     * @return whether there may be more to do
      */
-    boolean applyRetention(KeepPolicy policy, Instant historyStart, int limit);
+    boolean deleteEnded(Instant historyStart, int limit);
 
     boolean isReadable();
 

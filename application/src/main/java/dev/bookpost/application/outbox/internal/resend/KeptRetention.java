@@ -1,0 +1,60 @@
+package dev.bookpost.application.outbox.internal.resend;
+
+import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deletes kept contents when their time has come, in short transactions. */
+@NullMarked
+public record KeptRetention(DeskTransactions transactions, KeepPolicy policy, Duration retention) {
+
+    private static final Logger log = LoggerFactory.getLogger(KeptRetention.class);
+
+    private static final int BATCH = 500;
+
+    /**
+     * Runs until nothing is left to do, or the thread is interrupted. Each email keeps its contents for the period that it was sent
+     * with, unless this process sends emails and has been given a shorter one.
+     */
+    public void run(boolean sendsEmails) {
+        if (sendsEmails && policy.isExplicit()) {
+            shorten();
+        }
+        repeatWhile(() -> transactions.manage(desk -> desk.resends()
+                .filter(kept -> kept.deleteEnded(desk.now().minus(retention), BATCH))
+                .isPresent()));
+    }
+
+    private void shorten() {
+        AtomicInteger emails = new AtomicInteger();
+        try {
+            repeatWhile(() -> {
+                ResendRepository.Shortened batch = transactions.manage(desk -> desk.resends()
+                        .map(kept -> kept.shorten(policy, BATCH))
+                        .orElse(new ResendRepository.Shortened(0, false)));
+                emails.addAndGet(batch.emails());
+                return batch.mayHaveMore();
+            });
+        } finally {
+            if (emails.get() > 0) {
+                log.warn(
+                        "This process limits keep-contents to {}. Emails whose contents are therefore deleted sooner: {}",
+                        policy.applicationPeriod(),
+                        emails.get());
+            }
+        }
+    }
+
+    private static void repeatWhile(BooleanSupplier step) {
+        boolean hasMore = true;
+        while (hasMore && !Thread.currentThread().isInterrupted()) {
+            hasMore = step.getAsBoolean();
+        }
+    }
+}
