@@ -1,37 +1,53 @@
 @import dev.bookpost.http.outbox.internal.BulkPage
 @param BulkPage check
-!{var visit = check.visit();}
+!{var visit = check.form().visit();}
 !{var words = visit.words();}
-!{var preview = check.plan();}
-!{var key = check.key();}
+!{var action = check.form().action();}
+!{var summary = check.summary();}
+!{var confirmation = visit.mayChange() ? check.confirmation() : null;}
 <div class="stack loose">
   @template.outbox.nav(visit = visit, current = "/mails")
-  <div class="panel stack">
+  <form class="panel stack" method="post" action="${visit.link("/mails")}">@template.outbox.hidden(visit = visit)
     <h1>${check.title()}</h1>
-    @for(var line : check.outcomes())
+    @for(var line : check.lines())
       <p>${line}</p>
     @endfor
-    <form class="line" method="post" action="${visit.link("/mails")}">@template.outbox.hidden(visit = visit)
-      @for(var field : check.fields().entrySet())
+    @if(confirmation != null)
+      @for(var field : confirmation.fields().entrySet())
         @for(var value : field.getValue())
           <input type="hidden" name="${field.getKey()}" value="${value}">
         @endfor
       @endfor
-      @if(check.button().isPresent() && visit.mayChange())
-        <button class="${check.discards() ? "danger" : "go"}">${check.button().get()}</button>
-      @endif
-      <a class="btn" href="${check.back()}">${words.text("check.back")}</a>
-    </form>
-  </div>
-  <table>
-    <thead><tr><th scope="col">${words.text("console.mail")}</th><th scope="col">${words.text("check.happens")}</th><th scope="col" class="num">${words.text("console.queued")}</th></tr></thead>
-    <tbody>
-      @for(var mail : preview.first())
-        !{var objection = check.objectionTo(mail);}
-        <tr><td>@template.outbox.recipient(visit = visit, mail = mail, name = check.names().get(mail.recipient()), subject = check.subjects().get(mail.id()))</td><td><span class="state ${objection.isPresent() ? "off" : check.discards() ? "bad" : "ok"}">@template.outbox.icon(name = objection.isPresent() || check.discards() ? "x" : "ok")${words.text(objection.isEmpty() ? key + ".one" : "objection." + objection.get())}</span></td><td class="num">${words.recent(mail.enqueuedAt())}</td></tr>
-      @endfor
-  </tbody></table>
-  @if(preview.result().matched() > preview.first().size())
-    <p class="soft">${words.text("check.more", preview.result().matched() - preview.first().size())}</p>
+      @template.outbox.resend(visit = visit, summary = summary)
+    @endif
+    <div class="line">
+      @if(confirmation != null)<button class="${action.sends() ? "go" : "danger"}">${confirmation.button()}</button>@endif
+      @if(check.linksToSuppressions())<a class="btn" href="${visit.link("/suppressions")}">${words.text("console.suppressions.open")}</a>@endif
+      <a class="btn" href="${check.form().back()}">${words.text("check.back")}</a>
+    </div>
+  </form>
+  @if(!check.rows().isEmpty())
+    <section class="stack" id="groups"><h2>${words.text("check.groups")}</h2>
+      <table>
+        <thead><tr><th scope="col">${words.text("check.group")}</th><th scope="col" class="num">${words.text("console.mails")}</th><th scope="col" class="num opt">${words.text("console.queued")}</th></tr></thead>
+        @for(var cause : summary.causes())
+          <tbody>
+            @if(!cause.name().isEmpty())<tr><td><strong>${cause.name()}</strong></td><td class="num"><strong>${words.text("number", cause.emails())}</strong></td><td class="opt"></td></tr>@endif
+            @for(var group : cause.groups())
+              <tr><td class="sub">${group.title()}@if(group.isMixed())<small>${words.text("check.group.mixed")}</small>@endif</td><td class="num">${words.text("number", group.emails())}</td><td class="num opt">${words.period(group.first(), group.last())}</td></tr>
+            @endfor
+            @if(cause.otherEmails() > 0)<tr><td class="sub soft">${words.text("check.group.others")}</td><td class="num">${words.text("number", cause.otherEmails())}</td><td class="opt"></td></tr>@endif
+          </tbody>
+        @endfor
+      </table></section>
+    <section class="stack"><h2>${summary.emails() > check.rows().size() ? words.text("check.first", check.rows().size()) : words.text("check.each")}</h2>
+      <table>
+        <thead><tr><th scope="col">${words.text("console.mail")}</th><th scope="col">${words.text("check.happens")}</th><th scope="col" class="num opt">${words.text("console.queued")}</th></tr></thead>
+        <tbody>
+          @for(var row : check.rows())
+            !{var isSkipped = row.objection() != null;}
+            <tr><td>@template.outbox.recipient(visit = visit, mail = row.email(), name = row.name(), subject = row.subject())</td><td><span class="state ${isSkipped ? "off" : action.sends() ? "ok" : "bad"}">@template.outbox.icon(name = isSkipped || !action.sends() ? "x" : "ok")${words.text(isSkipped ? "check.skip" : "check." + action.word() + ".one")}</span>@if(isSkipped)<small>${row.objection()}</small>@endif</td><td class="num opt">${words.recent(row.email().enqueuedAt())}</td></tr>
+          @endfor
+      </tbody></table></section>
   @endif
 </div>

@@ -5,8 +5,9 @@
 !{var resend = shown.resend();}
 !{var related = resend.related();}
 !{var later = related.later();}
+!{var loss = shown.email().loss();}
 @if(related.originalId() != null)
-  <p>${words.text("resend.isCopy")} <a href="${visit.link("/mails")}/${related.originalId().toString()}">${words.text("resend.original")}</a></p>
+  <p>${words.text(related.isForwarded() ? "resend.isForwarded" : "resend.isCopy")} <a href="${visit.link("/mails")}/${related.originalId().toString()}">${words.text("resend.original")}</a></p>
 @endif
 @for(var copy : related.copies())
   <p class="line"><a href="${visit.link("/mails")}/${copy.id().toString()}">${words.text("resend.copy", copy.recipient(), words.recent(copy.enqueuedAt()))}</a>@template.outbox.state(words = words, email = shown.statusOf(copy))</p>
@@ -20,7 +21,7 @@
 @if(visit.mayChange() && resend.whyNoContents() == null)
   @if(resend.refusal() == null)
     <form class="line" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
-      <input type="hidden" name="copies" value="${related.copyCount()}">
+      <input type="hidden" name="copies" value="${related.copyCount()}"><input type="hidden" name="open" value="${String.valueOf(loss.isOpen())}">
       <button name="do" value="copy">${words.text("resend.button")}</button>
       @if(shown.email().mail().finishedAt() == null)<span class="soft small">${words.text("resend.dead")}</span>@endif
     </form>
@@ -30,13 +31,19 @@
   @if(resend.takesAddress())
     <details><summary class="plain">${words.text("resend.elsewhere")}</summary>
       <form class="stack tight" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
-        <input type="hidden" name="copies" value="${related.copyCount()}">
+        <input type="hidden" name="copies" value="${related.copyCount()}"><input type="hidden" name="open" value="${String.valueOf(loss.isOpen())}">
         <div class="filters">
           <div class="field main"><label for="address">${words.text("console.address")}</label><input id="address" name="address" type="email" maxlength="254" autocomplete="off" required></div>
           <button name="do" value="copy">${words.text("relay.send")}</button>
         </div>
-        <p class="soft small">${words.text("resend.elsewhere.warning")}</p>
+        <label class="check"><input type="checkbox" name="correct" value="true">${words.text("resend.correct")}</label>
+        <p class="soft small">${words.text("resend.correct.hint")} ${words.text("resend.elsewhere.warning")}</p>
       </form>
     </details>
   @endif
+@endif
+@if(visit.mayChange() && loss.isOpen() && shown.email().mail().finishedAt() != null)
+  <form class="line" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
+    <button class="danger" name="do" value="dismiss">${words.text("mail.dismiss")}</button><span class="soft small">${words.text("mail.dismiss.hint")}</span>
+  </form>
 @endif

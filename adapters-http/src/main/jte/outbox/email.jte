@@ -39,6 +39,9 @@
     <div class="stack airy">
       <section class="stack"><h2>${words.text("mail.story")}</h2>
         <ol class="steps">
+          @if(shown.email().loss().dismissedAt() != null)
+            <li class="off">@template.outbox.icon(name = "user")<strong>${words.text("mail.dismissed")}</strong> <span class="soft small">${words.timeWithSeconds(shown.email().loss().dismissedAt())}</span></li>
+          @endif
           @if(mail.bounce() != null)
             <li class="bad">@template.outbox.icon(name = "alert")<strong>${failure != null ? words.text("mail.failed") : words.bounce(mail.bounce())}</strong>
               <span class="soft small">${words.timeWithSeconds(mail.bounce().at())}</span>

@@ -1,28 +1,36 @@
 @import dev.bookpost.application.outbox.internal.operations.Operations.Tab
 @import dev.bookpost.http.outbox.internal.EmailExport
 @import dev.bookpost.http.outbox.internal.ListPage
-@import dev.bookpost.http.outbox.internal.Words
+
 @param ListPage list
 !{var visit = list.visit();}
 !{var words = visit.words();}
 !{var search = visit.search();}
 !{var fields = search.fields();}
-!{var acts = list.offersActions();}
+!{var acts = !list.actions().isEmpty();}
 <div class="stack loose">
   @template.outbox.nav(visit = visit, current = "/mails")
   <h1 class="hide">${words.text("console.mails")}</h1>
-  @if(list.done() != null)
-    <p class="panel ok" role="status">${list.done()}</p>
+  @if(!list.done().isEmpty())
+    <p class="panel ok" role="status">${String.join(" ", list.done())}</p>
   @endif
   @if(ListPage.ignoredField(visit).isPresent())
     <p class="panel wait">${words.text("console.ignored", ListPage.ignoredField(visit).get())}</p>
   @endif
   <form class="stack" method="get" role="search">
     <input type="hidden" name="state" value="${list.tab().name()}">
-    <input type="hidden" name="reason" value="${fields.get("reason")}">
+    @for(String field : new String[] {"reason", "loss", "lostSince"})<input type="hidden" name="${field}" value="${fields.get(field)}">@endfor
     <div class="filters">
       <div class="field main"><label for="q">${words.text("console.search")}</label><input id="q" name="q" type="search" value="${fields.get("q")}" placeholder="${words.text("console.search.hint")}"></div>
       @if(list.offersSubjectSearch())<div class="field"><label for="subject">${words.text("console.subject")}</label><input id="subject" name="subject" type="search" maxlength="200" value="${fields.get("subject")}"></div>@endif
+      @if(list.tab() == Tab.UNDELIVERED)
+        <div class="field"><label for="cause">${words.text("console.cause")}</label>
+          <select id="cause" name="cause"><option value="">${words.text("console.causes.any")}</option>
+            @for(var cause : list.causes())
+              <option value="${cause.key()}" selected="${cause.key().equals(fields.get("cause"))}">${words.cause(cause)}</option>
+            @endfor
+          </select></div>
+      @endif
       <button>${words.text("console.search")}</button>
     </div>
     <details open="${list.hasMoreFilters()}"><summary class="plain">${words.text("console.filters")}</summary>
@@ -47,12 +55,14 @@
   </form>
   <nav class="seg tabs" aria-label="${words.text("console.state")}">
     @for(var tab : list.counts().keySet())
-      <a href="${search.with("state", tab).queryString()}" aria-current="${tab == list.tab()}">${words.text("group." + tab)}&nbsp;<span class="soft small">${words.number(list.counts().get(tab))}</span></a>
+      <a href="${list.linkTo(tab)}" aria-current="${tab == list.tab()}">${words.text("group." + tab)}&nbsp;<span class="soft small">${words.number(list.counts().get(tab))}</span></a>
     @endfor
-    @if(list.linksToUndelivered())<a href="${search.with("state", Tab.UNDELIVERED).queryString()}">${words.text("group.UNDELIVERED")}</a>@endif
   </nav>
-  @if(list.searched().reason() != null)
-    <p class="line"><strong>${words.text(Words.keyOfDeath(list.searched().reason()))}</strong><a href="${visit.link("/mails")}${search.with("reason", "").queryString()}">${words.text("console.reason.any")}</a></p>
+  @if(!list.linkedFilters().isEmpty())
+    <p class="line"><strong>${String.join(" · ", list.linkedFilters())}</strong><a href="${list.linkToWholeTab()}">${words.text("console.filters.remove")}</a></p>
+  @endif
+  @if(list.isCut())
+    <p class="panel wait">${words.text("console.undelivered.cut")}</p>
   @endif
   @if(list.isPartial())
     <p class="panel wait">${list.windowNote()}
@@ -66,20 +76,11 @@
     <form class="stack" method="post" action="${visit.link("/check")}">@template.outbox.hidden(visit = visit)
       @for(var field : (list.isBySubject() ? list.searchOfShownPart() : search).fields().entrySet())<input type="hidden" name="${field.getKey()}" value="${field.getValue()}">@endfor
       @if(acts)
-        !{var discard = list.tab() == Tab.DEAD ? "discard" : "discard-queued";}
         <div class="line">
-          @if(list.tab() == Tab.DEAD)
-            <button name="do" value="requeue">${words.text("console.requeue")}</button>
-            @if(list.isExact())<button name="do" value="requeue-all">${list.labelForAll("requeue")}</button>@endif
-          @endif
-          <button class="danger" name="do" value="${discard}">${words.text("console.discard")}</button>
-          @if(list.isExact())<button class="danger" name="do" value="${discard}-all">${list.labelForAll("discard")}</button>@endif
-          <span class="soft small">${words.text(list.isExact() ? "console.first" : "console.inexact")}</span>
-        </div>
-      @endif
-      @if(list.tab() == Tab.UNDELIVERED && visit.mayChange())
-        <div class="line">
-          @if(list.isExact())<a class="btn" href="${visit.link("/resend")}${search.with("window", "").queryString()}">${words.text("console.requeue.all")}</a>@endif
+          @for(var action : list.actions())
+            <button class="${action.sends() ? null : "danger"}" name="do" value="${action.formName()}">${words.text("console." + action.word())}</button>
+            @if(list.isExact())<button class="${action.sends() ? null : "danger"}" name="do" value="${action.formName()}-all">${list.labelForAll(action)}</button>@endif
+          @endfor
           <span class="soft small">${words.text(list.isExact() ? "console.first" : "console.inexact")}</span>
         </div>
       @endif

@@ -1,6 +1,6 @@
 @import dev.bookpost.domain.outbox.MailFlow
 @import dev.bookpost.http.outbox.internal.OverviewPage
-@import dev.bookpost.http.outbox.internal.Words
+
 @import java.util.List
 @param OverviewPage overview
 !{var visit = overview.visit();}
@@ -10,6 +10,9 @@
 !{var stats = now.stats();}
 !{var flow = overview.flow();}
 !{var flows = flow == MailFlow.FLOWING && !overview.showsDelayed();}
+!{var losses = overview.losses();}
+!{var open = figures.losses().open();}
+!{var leadingLoss = overview.leadingLoss();}
 !{var relaySince = stats.relay().since();}
 <div class="stack airy">
   <p class="panel bad" id="offline" role="alert" hidden>${words.text("console.offline")}</p>
@@ -39,6 +42,8 @@
           <h1>${words.text("flow.delayed", words.number(figures.delayed().count()), figures.delayed().count())}</h1>
           <pre>${figures.delayed().reply()}</pre>
           <p>${words.text("flow.delayed.do")}</p>
+        @elseif(leadingLoss.isPresent())
+          <h1><a id="loss" href="${leadingLoss.get().link()}">${leadingLoss.get().text()}</a></h1>
         @else
           <h1>${words.text(overview.flowKey(), words.number(now.sent()), words.duration(now.slowestSeconds()), relaySince == null ? "" : words.recent(relaySince))}</h1>
         @endif
@@ -48,8 +53,8 @@
           @endif
           <p>${words.text("flow.waiting", words.number(now.waiting()), now.waiting())} ${words.text(overview.flowKey() + ".do")}</p>
         @endif
-        @if(!figures.losses().isEmpty())
-          <div id="losses"><p><strong>${words.text("flow.lost")}</strong></p>@for(var line : overview.losses())<p>@if(line.link() == null)${line.text()}@else<a href="${line.link()}">${line.text()}</a>@endif</p>@endfor</div>
+        @if(!losses.recent().isEmpty())
+          <div id="losses"><p><strong>${words.text("flow.lost")}</strong></p>@for(var line : losses.recent())<p>@if(line.link() == null)${line.text()}@else<a href="${line.link()}">${line.text()}</a>@endif</p>@endfor</div>
         @endif
         @for(String note : overview.notes())
           <p>${note}</p>
@@ -76,7 +81,10 @@
     @if(figures.providers().size() > 1)
       @template.outbox.providers(words = words, providers = figures.providers())
     @endif
-    <dl class="stats"><div><dt>${words.text("console.waiting")}</dt><dd>${words.number(now.waiting())}</dd></div><div><dt>${words.text("console.oldest")}</dt><dd>${words.duration(now.oldestSeconds())}</dd></div><div><dt>${words.text("console.retried")}</dt><dd>${words.number(now.retrying())}</dd></div><div><dt>${words.text("console.dead")}</dt><dd>${words.number(stats.dead())}</dd></div></dl>
+    <dl class="stats"><div><dt>${words.text("console.waiting")}</dt><dd>${words.number(now.waiting())}</dd></div><div><dt>${words.text("console.oldest")}</dt><dd>${words.duration(now.oldestSeconds())}</dd></div><div><dt>${words.text("console.retried")}</dt><dd>${words.number(now.retrying())}</dd></div><div><dt>${words.text("console.dead")}</dt><dd><a id="dead" href="${visit.link("/mails")}?state=DEAD">${words.number(stats.dead())}</a></dd></div><div><dt>${words.text("group.UNDELIVERED")}</dt><dd><a id="undelivered" href="${visit.link("/mails")}?state=UNDELIVERED">${words.number(open.undeliveredCount())}</a></dd></div></dl>
+    @if(!open.undelivered().isEmpty())
+      @template.outbox.causes(losses = losses)
+    @endif
     <figure class="chart stack tight">
       <figcaption class="line"><h2>${words.text("console.minutes")}</h2><span class="soft small end">${words.text("console.chart", overview.peak())}</span></figcaption>
       <svg viewBox="0 0 240 100" preserveAspectRatio="none" role="img" aria-label="${words.text("console.chart", overview.peak())}"><path class="sent" d="${overview.bars(false)}"/><path class="failed" d="${overview.bars(true)}"/></svg>
@@ -100,10 +108,9 @@
           <thead><tr><th scope="col">${words.text("console.reason")}</th><th scope="col" class="num">${words.text("console.mails")}</th><th scope="col" class="opt">${words.text("console.last")}</th>@if(visit.mayChange())<th scope="col"><span class="hide">${words.text("console.action")}</span></th>@endif</tr></thead>
           <tbody>
             @for(var group : now.dead())
-              <tr><td><a id="dead-${group.reason().name()}" href="${visit.link("/mails")}?reason=${group.reason().name()}&amp;state=DEAD">${words.text(Words.keyOfDeath(group.reason()))}</a>@for(String reply : figures.deadReplies().describe(group, visit))<small class="note">${reply}</small>@endfor</td><td class="num">${words.number(group.mails())}</td><td class="opt">${words.dayAndClock(group.latest())}</td>@if(visit.mayChange())<td class="num"><button class="small-btn" id="requeue-${group.reason().name()}" name="reason" value="${group.reason().name()}" aria-label="${words.text("console.requeue.all")}: ${words.text(Words.keyOfDeath(group.reason()))}">${words.text("console.requeue.all")}</button></td>@endif</tr>
+              <tr><td><a id="dead-${group.reason().name()}" href="${visit.link("/mails")}?reason=${group.reason().name()}&amp;state=DEAD">${losses.nameOf(group.reason())}</a>@if(losses.possibleArrivals(group.reason()) > 0)<small class="warn">${words.text("console.arrived", losses.possibleArrivals(group.reason()))}</small>@endif@for(String reply : figures.deadReplies().describe(group, visit))<small class="note">${reply}</small>@endfor</td><td class="num">${words.number(group.mails())}</td><td class="opt">${words.dayAndClock(group.latest())}</td>@if(visit.mayChange())<td class="num"><button class="small-btn" id="requeue-${group.reason().name()}" name="reason" value="${group.reason().name()}" aria-label="${words.text("console.requeue.all")}: ${losses.nameOf(group.reason())}">${words.text("console.requeue.all")}</button></td>@endif</tr>
             @endfor
-        </tbody></table></form>
-        <p><a id="dead" href="${visit.link("/mails")}?state=DEAD">${words.text("console.dead.open")}</a></p></section>
+        </tbody></table></form></section>
     @endif
   </div>
   <div class="line" id="alerts">

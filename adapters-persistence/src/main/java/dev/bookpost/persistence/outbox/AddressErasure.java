@@ -102,6 +102,7 @@ final class AddressErasure {
         db.deleteFrom(EMAIL_BOUNCE)
                 .where(EMAIL_BOUNCE.EMAIL_ID.eq(any(deleted)))
                 .execute();
+        new JooqResendRepository(db).erase(List.of(deleted));
         removeMentions(db, EMAIL_OUTBOX, range);
     }
 

@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.outbox.PayloadCipher;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -67,6 +68,24 @@ public final class AesPayloadCipher implements PayloadCipher {
             pieces.add(encryptSecret(ascii.substring(start, Math.min(start + PIECE_LENGTH, end))));
         }
         return pieces.toString();
+    }
+
+    /** @hidden */
+    @Internal
+    @Override
+    public String editMessage(String json, UnaryOperator<String> edit) {
+        Matcher message = ENCRYPTED_MESSAGE.matcher(json);
+        if (!message.lookingAt()) {
+            return edit.apply(json);
+        }
+        int end = json.indexOf('"', message.end()) + 1;
+        String plain = decryptMessage(json.substring(0, end) + "}", message.end());
+        String edited = edit.apply(plain);
+        if (edited.equals(plain)) {
+            return json;
+        }
+        String encrypted = encryptMessage(edited);
+        return encrypted.substring(0, encrypted.length() - 1) + json.substring(end);
     }
 
     private String decryptMessage(String json, int firstPiece) {

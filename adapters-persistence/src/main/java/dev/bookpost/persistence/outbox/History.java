@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox;
 import static dev.bookpost.persistence.generated.Tables.*;
 import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
 import static org.jooq.impl.DSL.*;
+import static org.jooq.impl.DSL.castNull;
 
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
@@ -41,7 +42,7 @@ final class History {
                                 FINISHED.ID, FINISHED.SEQ, FINISHED.KIND, FINISHED.REFERENCE, FINISHED.GROUP_KEY,
                                 FINISHED.RECIPIENT, FINISHED.LOCALE, FINISHED.ENQUEUED_AT, FINISHED.DUE_AT,
                                 currentInstant(), attempts, uncertain, state, reason, log, FINISHED.ACT, FINISHED.TRACKING_ID,
-                                FINISHED.REFERENCE_TEXT, FINISHED.SUBJECT)
+                                FINISHED.REFERENCE_TEXT, FINISHED.SUBJECT, castNull(EMAIL_HISTORY.DISMISSED_AT))
                         .from("finished")); // as plain SQL, or a schema mapping would qualify it
     }
 }

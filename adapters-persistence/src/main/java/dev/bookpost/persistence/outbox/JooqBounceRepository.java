@@ -15,6 +15,8 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.Comparator;
@@ -84,11 +86,18 @@ public final class JooqBounceRepository implements BounceRepository {
 
     @Override
     public boolean add(UUID emailId, BounceType type, @Nullable String status) {
+        return add(emailId, type, status, BounceDetails.NONE);
+    }
+
+    @Internal
+    @Override
+    public boolean add(UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
         return transactions.call(db -> {
             int added = db.insertInto(EMAIL_BOUNCE)
                     .set(EMAIL_BOUNCE.EMAIL_ID, emailId)
                     .set(EMAIL_BOUNCE.TYPE, type.name())
                     .set(EMAIL_BOUNCE.STATUS, status)
+                    .set(EMAIL_BOUNCE.AT_FORWARD, details.isAtForward())
                     .onConflictDoNothing()
                     .execute();
             if (added > 0 && type == BounceType.HARD) {

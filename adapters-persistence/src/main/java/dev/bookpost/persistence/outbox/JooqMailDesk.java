@@ -31,6 +31,7 @@ import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
@@ -426,6 +427,12 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     @Override
     public Optional<ResendRepository> resends() {
         return Optional.of(new JooqResendRepository(db));
+    }
+
+    @Internal
+    @Override
+    public Optional<LossRepository> losses() {
+        return Optional.of(new JooqLossRepository(db));
     }
 
     @Override

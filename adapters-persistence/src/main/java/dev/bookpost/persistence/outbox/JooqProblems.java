@@ -2,7 +2,6 @@ package dev.bookpost.persistence.outbox;
 
 import static dev.bookpost.persistence.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_BOUNCE;
-import static dev.bookpost.persistence.generated.Tables.EMAIL_DELIVERY;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_HISTORY;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.generated.Tables.OUTBOX_ACT;
@@ -19,20 +18,22 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.DelayRule;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
-import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
 import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
 import org.jooq.Records;
+import org.jooq.Select;
 import org.jooq.SelectField;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -67,11 +68,22 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
 
     @Override
     public int countQueuedButExpiredAfter(Instant time) {
-        return db.fetchCount(DSL.selectOne()
+        return db.fetchCount(queuedButExpiredAfter(time));
+    }
+
+    private Select<Record1<UUID>> queuedButExpiredAfter(Instant time) {
+        return db.select(EMAIL_OUTBOX.ID)
                 .from(EMAIL_OUTBOX)
                 .where(JooqWaits.HAS_EXPIRED, EMAIL_OUTBOX.EXPIRES_AT.gt(time))
                 .orderBy(EMAIL_OUTBOX.EXPIRES_AT)
-                .limit(MailDesk.MOST_COUNTED));
+                .limit(MailDesk.MOST_COUNTED);
+    }
+
+    @Override
+    public List<UUID> idsExpiredAfter(Instant time) {
+        List<UUID> ids = new ArrayList<>(db.fetchValues(queuedButExpiredAfter(time)));
+        ids.addAll(finishedAfter(time, EMAIL_HISTORY.ID, EMAIL_HISTORY.STATE.eq(MailState.EXPIRED.name())));
+        return ids;
     }
 
     @Override
@@ -163,60 +175,16 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
     }
 
     @Override
-    public List<UndeliveredEmail> bouncedAfter(Instant time) {
-        var bounce = EMAIL_BOUNCE.as("latest");
-        Table<?> latest = db.select(
-                        EMAIL_BOUNCE.EMAIL_ID, EMAIL_BOUNCE.TYPE, EMAIL_BOUNCE.STATUS, EMAIL_BOUNCE.RECEIVED_AT)
-                .from(EMAIL_BOUNCE)
-                .where(EMAIL_BOUNCE.RECEIVED_AT.gt(time))
-                .orderBy(EMAIL_BOUNCE.RECEIVED_AT.desc())
-                .limit(MOST_SEARCHED)
-                .asTable(bounce);
-        var earlier = EMAIL_BOUNCE.as("earlier");
-        Condition isItsEmail = EMAIL.ID.eq(bounce.EMAIL_ID);
-        Field<Integer> earlierBounces = DSL.field(DSL.selectCount()
-                .from(earlier)
-                .where(
-                        earlier.EMAIL_ID.eq(bounce.EMAIL_ID),
-                        earlier.TYPE.ne(BounceType.COMPLAINT.name()),
-                        earlier.RECEIVED_AT.lt(bounce.RECEIVED_AT)));
-        Function<Condition, List<UndeliveredEmail>> query = isWanted -> db.select(
-                        bounce.EMAIL_ID,
-                        DSL.field(DSL.select(EMAIL.RECIPIENT).from(EMAIL).where(isItsEmail)),
-                        bounce.TYPE.convertFrom(BounceType::valueOf),
-                        bounce.STATUS,
-                        DSL.field(DSL.select(EMAIL_DELIVERY.FAILURE)
-                                .from(EMAIL_DELIVERY)
-                                .where(EMAIL_DELIVERY.EMAIL_ID.eq(bounce.EMAIL_ID))),
-                        DSL.field(DSL.select(EMAIL.FINISHED_AT).from(EMAIL).where(isItsEmail)),
-                        bounce.RECEIVED_AT)
-                .from(latest)
-                .where(bounce.TYPE.ne(BounceType.COMPLAINT.name()), earlierBounces.eq(0), isWanted)
-                .orderBy(bounce.RECEIVED_AT.desc())
-                .limit(MailDesk.MOST_COUNTED)
-                .fetch(Records.mapping(UndeliveredEmail::bounced));
-        return new JooqResendRepository(db).withoutResent(bounce.EMAIL_ID, query);
+    public UndeliveredList undeliveredAfter(Instant time) {
+        return new JooqLossRepository(db).openAfter(time);
     }
 
-    /** The index has the state but not the reason, so this first finds the times at which any email was discarded. */
     @Override
-    public List<UndeliveredEmail> suppressedAfter(Instant time) {
-        Table<?> latest = lastFinished(EMAIL_HISTORY.FINISHED_AT.gt(time), EMAIL_HISTORY.FINISHED_AT);
-        Field<Instant> at = latest.field(EMAIL_HISTORY.FINISHED_AT);
-        List<Instant> times = db.selectDistinct(at)
-                .from(latest)
-                .where(hasState(latest, MailState.DISCARDED))
-                .orderBy(at.desc())
-                .limit(MailDesk.MOST_COUNTED)
-                .fetch(at);
-        Function<Condition, List<UndeliveredEmail>> query = isWanted -> db.select(
-                        EMAIL_HISTORY.ID, EMAIL_HISTORY.RECIPIENT, EMAIL_HISTORY.FINISHED_AT)
-                .from(EMAIL_HISTORY)
-                .where(EMAIL_HISTORY.FINISHED_AT.in(times), EMAIL_HISTORY.REASON.eq(Reason.SUPPRESSED.name()), isWanted)
-                .orderBy(EMAIL_HISTORY.FINISHED_AT.desc())
-                .limit(MailDesk.MOST_COUNTED)
-                .fetch(Records.mapping(UndeliveredEmail::suppressed));
-        return times.isEmpty() ? List.of() : new JooqResendRepository(db).withoutResent(EMAIL_HISTORY.ID, query);
+    public Set<UUID> uncertainAmongDead(List<UUID> ids) {
+        return db.select(EMAIL_OUTBOX.ID)
+                .from(EMAIL_OUTBOX)
+                .where(JooqOutboxRepository.isOneOf(ids), DSL.condition(EMAIL_OUTBOX.UNCERTAIN))
+                .fetchSet(EMAIL_OUTBOX.ID);
     }
 
     @Override

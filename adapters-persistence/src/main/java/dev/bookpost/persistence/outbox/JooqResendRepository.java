@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox;
 import static dev.bookpost.persistence.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_BOUNCE;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_COPY;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_DELIVERY;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_HISTORY;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_KEPT;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_OUTBOX;
@@ -49,16 +50,24 @@ final class JooqResendRepository extends SqlResendRepository {
                     .map(state -> DSL.inline(state.name()))
                     .toList());
 
-    private static final ResendTables TABLES = new ResendTables(
+    static final ResendTables TABLES = new ResendTables(
             new ResendTables.Emails(
                     EMAIL.ID,
                     EMAIL.SEQ,
                     EMAIL.RECIPIENT,
                     EMAIL.GROUP_KEY,
-                    EMAIL.REASON,
+                    EMAIL.REFERENCE,
                     EMAIL.DUE_AT,
                     IS_QUEUED,
                     IS_QUEUED.not()),
+            new ResendTables.Outcomes(
+                    EMAIL.STATE,
+                    EMAIL.REASON,
+                    EMAIL.FINISHED_AT,
+                    EMAIL.DISMISSED_AT,
+                    DSL.field(DSL.select(EMAIL_DELIVERY.FAILURE)
+                            .from(EMAIL_DELIVERY)
+                            .where(EMAIL_DELIVERY.EMAIL_ID.eq(EMAIL.ID)))),
             new ResendTables.Kept(
                     EMAIL_KEPT.EMAIL_ID,
                     EMAIL_KEPT.PERIOD_MILLIS,
@@ -78,7 +87,12 @@ final class JooqResendRepository extends SqlResendRepository {
                     EMAIL_COPY.FIRST_ID,
                     EMAIL_COPY.FIRST_SEQ,
                     EMAIL_COPY.COPIED_AT),
-            new ResendTables.Bounces(EMAIL_BOUNCE.EMAIL_ID, EMAIL_BOUNCE.TYPE),
+            new ResendTables.Bounces(
+                    EMAIL_BOUNCE.EMAIL_ID,
+                    EMAIL_BOUNCE.TYPE,
+                    EMAIL_BOUNCE.STATUS,
+                    EMAIL_BOUNCE.RECEIVED_AT,
+                    EMAIL_BOUNCE.AT_FORWARD),
             EMAIL_SUPPRESSION.RECIPIENT,
             NOW);
 
@@ -120,7 +134,7 @@ final class JooqResendRepository extends SqlResendRepository {
     }
 
     @Override
-    public Set<UUID> lock(Collection<UUID> ids) {
+    protected Set<UUID> lockRows(Collection<UUID> ids) {
         Set<UUID> locked = new HashSet<>(db.select(EMAIL_OUTBOX.ID)
                 .from(EMAIL_OUTBOX)
                 .where(EMAIL_OUTBOX.ID.in(ids))
@@ -138,7 +152,7 @@ final class JooqResendRepository extends SqlResendRepository {
     }
 
     @Override
-    public UUID addCopy(NewCopy copy) {
+    protected UUID insertCopy(NewCopy copy) {
         TrackedMail original = copy.original();
         UUID id = UUID.randomUUID();
         db.insertInto(EMAIL_OUTBOX)
@@ -157,16 +171,28 @@ final class JooqResendRepository extends SqlResendRepository {
                 .set(EMAIL_OUTBOX.BULK, copy.contents().bulk())
                 .set(EMAIL_OUTBOX.EXPIRES_AT, copy.contents().expiresAt())
                 .execute();
-        if (original.state() == MailState.DEAD) {
+        if (copy.discardsOriginal()) {
             History.receive(db, EMAIL_OUTBOX.ID.eq(original.id()), MailState.DISCARDED, Reason.OPERATOR);
         }
         return id;
     }
 
     @Override
-    public void log(UUID action, String operator, String kind, int emails) {
+    protected void clearSubjects(List<UUID> ids) {
+        db.update(EMAIL_OUTBOX)
+                .setNull(EMAIL_OUTBOX.SUBJECT)
+                .where(EMAIL_OUTBOX.ID.in(ids))
+                .execute();
+        db.update(EMAIL_HISTORY)
+                .setNull(EMAIL_HISTORY.SUBJECT)
+                .where(EMAIL_HISTORY.ID.in(ids))
+                .execute();
+    }
+
+    @Override
+    protected void addToLog(UUID entry, String operator, MailDesk.Act.Kind kind, String exactKind, int emails) {
         db.insertInto(OUTBOX_ACT)
-                .set(new OutboxActRecord(action, null, operator, MailDesk.Act.Kind.REQUEUED.name(), emails, kind))
+                .set(new OutboxActRecord(entry, null, operator, kind.name(), emails, exactKind))
                 .onConflict(OUTBOX_ACT.ID)
                 .doUpdate()
                 .set(OUTBOX_ACT.MAILS, OUTBOX_ACT.MAILS.plus(emails))

@@ -6,6 +6,9 @@ import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
+import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
 import dev.bookpost.smtp.outbox.internal.bounces.BounceMessage;
 import dev.bookpost.smtp.outbox.internal.bounces.BounceText;
 import dev.bookpost.smtp.outbox.internal.bounces.TooComplexException;
@@ -59,14 +62,26 @@ public final class BounceParser {
 
     /** Returns one report per recipient, or a single one of type {@code NONE} if the message is not a report. */
     public static List<BounceReport> parse(InputStream input) throws IOException {
+        return parseDetailed(input).stream().map(DetailedReport::report).toList();
+    }
+
+    /**
+     * Like {@link #parse}, with the details of each report.
+     *
+     * @hidden
+     */
+    @Internal
+    public static List<DetailedReport> parseDetailed(InputStream input) throws IOException {
         byte[] source = input.readNBytes(MAX_BYTES + 1);
         if (source.length > MAX_BYTES) {
             throw new LimitException("The message is larger than the limit of 10 MiB.");
         }
         try {
             BounceMessage message = new BounceMessage(source);
-            List<BounceReport> reports = read(message);
-            return reports.isEmpty() ? List.of(new BounceReport(null, BounceType.NONE, null, List.of())) : reports;
+            List<DetailedReport> reports = read(message);
+            return reports.isEmpty()
+                    ? List.of(DetailedReport.of(new BounceReport(null, BounceType.NONE, null, List.of())))
+                    : reports;
         } catch (TooComplexException e) {
             throw new LimitException(e.getMessage());
         } catch (MessagingException e) {
@@ -74,12 +89,12 @@ public final class BounceParser {
         }
     }
 
-    private static List<BounceReport> read(BounceMessage message) throws MessagingException {
+    private static List<DetailedReport> read(BounceMessage message) throws MessagingException {
         String feedbackType = field(message.report(), "Feedback-Type").toLowerCase(Locale.ROOT);
         if (!feedbackType.isEmpty()) {
             return complaint(message, feedbackType);
         }
-        List<BounceReport> reports = deliveryStatus(message, message.report());
+        List<DetailedReport> reports = deliveryStatus(message, message.report());
         if (reports.isEmpty() && isFromMailSystem(message)) {
             reports = deliveryStatus(message, message.explanation());
             return reports.isEmpty() ? freeText(message) : reports;
@@ -87,15 +102,16 @@ public final class BounceParser {
         return reports;
     }
 
-    private static List<BounceReport> complaint(BounceMessage message, String feedbackType) throws MessagingException {
+    private static List<DetailedReport> complaint(BounceMessage message, String feedbackType)
+            throws MessagingException {
         BounceType type = COMPLAINT_TYPES.contains(feedbackType) ? BounceType.COMPLAINT : BounceType.NONE;
         String recipient = firstAddress(field(message.report(), "Original-Rcpt-To"), field(message.original(), "To"));
-        return List.of(new BounceReport(recipient, type, null, message.trackingCodes()));
+        return List.of(DetailedReport.of(new BounceReport(recipient, type, null, message.trackingCodes())));
     }
 
-    private static List<BounceReport> deliveryStatus(BounceMessage message, String report) throws MessagingException {
+    private static List<DetailedReport> deliveryStatus(BounceMessage message, String report) throws MessagingException {
         List<TrackingCode> codes = message.trackingCodes();
-        List<BounceReport> reports = new ArrayList<>();
+        List<DetailedReport> reports = new ArrayList<>();
         for (String block : report.split("\n\n+", MAX_RECIPIENTS + 1)) {
             String original = firstAddress(field(block, "Original-Recipient"));
             String recipient = firstAddress(field(block, "Final-Recipient"), field(block, "Original-Recipient"));
@@ -106,10 +122,11 @@ public final class BounceParser {
                 BounceType type =
                         failed ? BounceText.typeOfFailure(recipient, cause, message.explanation()) : BounceType.NONE;
                 String status = BounceText.statusOf(type, cause, diagnostic.isEmpty() ? ownText(message) : cause);
-                reports.add(new BounceReport(recipient, type, status, codes));
+                reports.add(DetailedReport.of(new BounceReport(recipient, type, status, codes)));
                 if (failed && original != null && !original.equals(recipient)) {
                     // The address that we sent to exists. It forwards to the one that failed.
-                    reports.add(new BounceReport(original, BounceType.SOFT, status, codes));
+                    reports.add(new DetailedReport(
+                            new BounceReport(original, BounceType.SOFT, status, codes), new BounceDetails(true)));
                 }
             }
         }
@@ -126,7 +143,7 @@ public final class BounceParser {
     }
 
     /** We send to one recipient at a time, so the first address that is not ours or the server's is the one. */
-    private static List<BounceReport> freeText(BounceMessage message) throws MessagingException {
+    private static List<DetailedReport> freeText(BounceMessage message) throws MessagingException {
         String text = ownText(message);
         String quoted = message.original() + message.explanation().substring(text.length());
         String summary = message.subject() + " " + text.replaceAll("\\s+", " ");
@@ -141,8 +158,8 @@ public final class BounceParser {
         }
         BounceType type =
                 DELAY.matcher(summary).find() ? BounceType.NONE : BounceText.typeOfFailure(recipient.get(), text, text);
-        return List.of(new BounceReport(
-                recipient.get(), type, BounceText.statusOf(type, text, text), message.trackingCodes()));
+        return List.of(DetailedReport.of(new BounceReport(
+                recipient.get(), type, BounceText.statusOf(type, text, text), message.trackingCodes())));
     }
 
     /** Returns the explanation without the original email that it may quote. */

@@ -5,6 +5,8 @@ import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -49,6 +51,17 @@ public final class RecordBounceUseCase {
 
     /** Like {@link #record}, but also says why a report was not recorded. */
     public Result process(BounceReport report) {
+        return processDetailed(DetailedReport.of(report));
+    }
+
+    /**
+     * Like {@link #process}, and also stores the details.
+     *
+     * @hidden
+     */
+    @Internal
+    public Result processDetailed(DetailedReport detailed) {
+        BounceReport report = detailed.report();
         if (report.type() == BounceType.NONE) {
             return Result.NOT_A_BOUNCE;
         }
@@ -58,9 +71,9 @@ public final class RecordBounceUseCase {
             recipient = report.codes().stream()
                     .flatMap(code -> bounces.recipientOf(code).stream())
                     .findFirst();
-            return recipient.map(address -> process(report, address)).orElse(Result.UNMATCHED);
+            return recipient.map(address -> process(detailed, address)).orElse(Result.UNMATCHED);
         }
-        return recipient.map(address -> process(report, address)).orElse(Result.NO_RECIPIENT);
+        return recipient.map(address -> process(detailed, address)).orElse(Result.NO_RECIPIENT);
     }
 
     /** Mailbox providers often remove or mask the address of the person who complained. */
@@ -68,7 +81,8 @@ public final class RecordBounceUseCase {
         return recipient.isEmpty() || recipient.get().value().startsWith("redacted@");
     }
 
-    private Result process(BounceReport report, EmailAddress recipient) {
+    private Result process(DetailedReport detailed, EmailAddress recipient) {
+        BounceReport report = detailed.report();
         if (report.codes().isEmpty()) {
             return Result.NO_TRACKING_CODE;
         }
@@ -77,27 +91,28 @@ public final class RecordBounceUseCase {
                 .findFirst();
         if (match.isEmpty()) {
             boolean isOurs = report.codes().stream().anyMatch(code -> bounces.matches(code, recipient));
-            return isOurs ? Result.ALREADY_RECORDED : processCombined(report, recipient);
+            return isOurs ? Result.ALREADY_RECORDED : processCombined(detailed, recipient);
         }
         if (report.type() == BounceType.COMPLAINT) {
             onComplaint.accept(recipient); // first, because a recorded report is never handled again
         }
-        return add(match.get().emailId(), report.type(), report);
+        return add(match.get().emailId(), report.type(), detailed);
     }
 
     /** Any recipient of a combined message could forge a report about another, so it is recorded without any effect. */
-    private Result processCombined(BounceReport report, EmailAddress recipient) {
+    private Result processCombined(DetailedReport detailed, EmailAddress recipient) {
+        BounceReport report = detailed.report();
         BounceType type = report.type() == BounceType.HARD ? BounceType.SOFT : report.type();
         return report.codes().stream()
                 .flatMap(code -> bounces.findCombined(code).stream())
                 .filter(code -> bounces.matches(code, recipient))
                 .findFirst()
-                .map(code -> add(code.emailId(), type, report))
+                .map(code -> add(code.emailId(), type, detailed))
                 .orElse(Result.UNMATCHED);
     }
 
-    private Result add(UUID id, BounceType type, BounceReport report) {
-        if (!bounces.add(id, type, report.status())) {
+    private Result add(UUID id, BounceType type, DetailedReport detailed) {
+        if (!bounces.add(id, type, detailed.report().status(), detailed.details())) {
             return Result.ALREADY_RECORDED;
         }
         onRecorded.accept(id, type);

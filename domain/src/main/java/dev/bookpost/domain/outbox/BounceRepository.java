@@ -1,5 +1,7 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -40,6 +42,16 @@ public interface BounceRepository {
      * @return false if the email already has a bounce of this type
      */
     boolean add(UUID emailId, BounceType type, @Nullable String status);
+
+    /**
+     * Records a bounce with its details. By default they are dropped.
+     *
+     * @hidden
+     */
+    @Internal
+    default boolean add(UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
+        return add(emailId, type, status);
+    }
 
     /** Counts the reports that are still on record, whichever process recorded them. */
     int count(BounceType type);

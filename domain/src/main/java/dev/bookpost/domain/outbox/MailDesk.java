@@ -2,6 +2,7 @@ package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import java.time.Duration;
 import java.time.Instant;
@@ -326,6 +327,16 @@ public interface MailDesk {
      */
     @Internal
     default Optional<ResendRepository> resends() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the undelivered emails in this transaction, if the store can find them.
+     *
+     * @hidden
+     */
+    @Internal
+    default Optional<LossRepository> losses() {
         return Optional.empty();
     }
 }

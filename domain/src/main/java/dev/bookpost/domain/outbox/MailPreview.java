@@ -1,6 +1,7 @@
 package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.outbox.internal.Internal;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -35,5 +36,15 @@ public interface MailPreview {
     @Internal
     default boolean canDecrypt(Mail mail) {
         return true;
+    }
+
+    /**
+     * Returns the stored contents for a copy of the email that is queued at this time. By default they are unchanged.
+     *
+     * @hidden
+     */
+    @Internal
+    default String contentsOfCopy(Mail mail, Instant queuedAt) {
+        return mail.contents();
     }
 }

@@ -3,12 +3,13 @@ package dev.bookpost.domain.outbox;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
-import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
+import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -48,25 +49,24 @@ public interface ProblemRepository {
     List<List<Attempt>> logsOf(List<UUID> ids);
 
     /**
-     * Returns the emails whose first bounce, or failure at the provider, was recorded after this time. Complaints are left out. It reads
-     * only the newest {@link #MOST_SEARCHED} bounces and complaints.
+     * Returns the {@linkplain LossStatus#isOpen open} undelivered emails whose loss was recorded after this time. It reads only the
+     * newest {@link #MOST_SEARCHED} bounces and complaints, and as many finished emails.
      */
     @Internal
-    default List<UndeliveredEmail> bouncedAfter(Instant time) {
+    default UndeliveredList undeliveredAfter(Instant time) {
+        return UndeliveredList.EMPTY;
+    }
+
+    /** Returns the emails that {@link #expiredAfter} and {@link #countQueuedButExpiredAfter} find. */
+    @Internal
+    default List<UUID> idsExpiredAfter(Instant time) {
         return List.of();
     }
 
-    /** Returns the emails that were discarded after this time because their address is suppressed. */
+    /** Returns those of the dead emails that may have arrived. */
     @Internal
-    default List<UndeliveredEmail> suppressedAfter(Instant time) {
-        return List.of();
-    }
-
-    /** Returns both the bounced and the suppressed emails. */
-    @Internal
-    default List<UndeliveredEmail> undeliveredAfter(Instant time) {
-        return Stream.concat(bouncedAfter(time).stream(), suppressedAfter(time).stream())
-                .toList();
+    default Set<UUID> uncertainAmongDead(List<UUID> ids) {
+        return Set.of();
     }
 
     /** Returns the recipients of these dead emails, so that all losses to one address can be counted as one mailbox. */

@@ -15,7 +15,6 @@ import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
-import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.CaptureMode;
@@ -32,6 +31,7 @@ import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
 import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
 import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import dev.bookpost.smtp.outbox.BounceParser;
@@ -368,8 +368,8 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      */
     public boolean readBounce(InputStream message) throws IOException {
         boolean recorded = false;
-        for (BounceReport report : BounceParser.parse(message)) {
-            recorded |= translating(() -> recordBounce.record(report));
+        for (DetailedReport report : BounceParser.parseDetailed(message)) {
+            recorded |= translating(() -> recordBounce.processDetailed(report)) == RecordBounceUseCase.Result.RECORDED;
         }
         if (recorded) {
             runtime.onBounce();

@@ -3,6 +3,7 @@ package dev.bookpost.outbox;
 import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
@@ -67,7 +68,9 @@ public final class OutboxActions {
             try {
                 return new ResendResult(
                         ResendResult.Outcome.QUEUED,
-                        ResendEmailsUseCase.of(operations, preview).sendCopy(id, address));
+                        ResendEmailsUseCase.of(operations, preview)
+                                .sendCopy(id, CopyRequest.to(address))
+                                .id());
             } catch (ResendRefusedException e) {
                 return ResendResult.refused(e.reason());
             }

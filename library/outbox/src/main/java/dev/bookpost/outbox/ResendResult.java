@@ -45,6 +45,7 @@ public record ResendResult(Outcome outcome, @Nullable UUID id) {
     static ResendResult refused(ResendRefusal reason) {
         Outcome outcome = switch (reason) {
             case WITHDRAWN_OR_DISCARDED -> Outcome.NOT_KEPT;
+            case NO_PRIVILEGE_ON_EMAILS -> Outcome.NO_PRIVILEGE;
             case NEVER_KEPT, OUTDATED, UNVERIFIABLE, NOT_MEMBERS_ADDRESS -> Outcome.SERVICE_EMAIL;
             default -> Outcome.valueOf(reason.name());
         };

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.internal.health.Headline;
 import dev.bookpost.domain.outbox.internal.health.Losses;
+import dev.bookpost.domain.outbox.internal.health.OpenLosses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +89,7 @@ final class HeadlinePromises {
                 store.delayed(),
                 store.readProblems(all -> Losses.since(all, store.now().minus(Headline.PERIOD)))
                         .orElseThrow(),
+                OpenLosses.NONE, // they can only turn a green headline amber
                 false);
     }
 

@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -10,6 +11,7 @@ import dev.bookpost.domain.outbox.internal.health.DelayRule;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -114,26 +116,24 @@ final class SimulatedProblems implements ProblemRepository {
                 UndeliveredEmail.bounced(
                         email.id,
                         email.recipient(),
-                        type,
-                        status,
+                        new Bounce(type, status, now()),
+                        false,
                         null,
-                        ends.get(email.id).at(),
-                        now()));
+                        ends.get(email.id).at()));
     }
 
     @Override
-    public List<UndeliveredEmail> bouncedAfter(Instant time) {
-        return bounces.values().stream()
-                .filter(email -> email.at().isAfter(time))
-                .toList();
-    }
-
-    @Override
-    public List<UndeliveredEmail> suppressedAfter(Instant time) {
-        return endedAfter(time, MailState.DISCARDED)
+    public UndeliveredList undeliveredAfter(Instant time) {
+        Stream<UndeliveredEmail> skipped = endedAfter(time, MailState.DISCARDED)
                 .map(end ->
-                        UndeliveredEmail.suppressed(end.email().id, end.email().recipient(), end.at()))
-                .toList();
+                        UndeliveredEmail.suppressed(end.email().id, end.email().recipient(), end.at()));
+        return new UndeliveredList(
+                Stream.concat(
+                                bounces.values().stream()
+                                        .filter(email -> email.at().isAfter(time)),
+                                skipped)
+                        .toList(),
+                false);
     }
 
     @Override

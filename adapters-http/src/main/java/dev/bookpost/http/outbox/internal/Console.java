@@ -35,8 +35,14 @@ public final class Console {
                 new Route("GET", "/export", EmailExport::download),
                 new Route("GET", "/check", visit -> visit.redirect("/mails?state=DEAD")),
                 new Route("POST", "/check", BulkPage::show),
-                new Route("GET", "/resend", ResendAllPage::show),
-                new Route("POST", "/resend", ResendAllPage::act),
+                new Route(
+                        "GET",
+                        "/resend",
+                        visit -> UndeliveredActions.resendingAll(visit).ask()),
+                new Route(
+                        "POST",
+                        "/resend",
+                        visit -> UndeliveredActions.resendingAll(visit).act()),
                 new Route("GET", "/mails/{id}", EmailPage::show),
                 new Route("POST", "/mails/{id}", EmailPage::act),
                 new Route("GET", "/mails/{id}/preview", EmailPage::preview),

@@ -3,13 +3,15 @@ package dev.bookpost.http.outbox.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.operations.EmailStatus;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.http.csv.internal.SpreadsheetText;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -31,7 +33,7 @@ public final class EmailExport implements Iterator<byte[]> {
 
     /** The byte order mark makes Excel read UTF-8. */
     private static final String HEADER =
-            "\uFEFFid,recipient,subject,kind,reference,state,reason,enqueued_at,finished_at,last_reply";
+            "\uFEFFid,recipient,subject,kind,reference,state,reason,enqueued_at,finished_at,last_reply,bounce\r\n";
 
     private final Visit visit;
     private final EmailQuery query;
@@ -49,8 +51,8 @@ public final class EmailExport implements Iterator<byte[]> {
         if (visit.operations().count(query, MAX_ROWS + 1) > MAX_ROWS) {
             throw ConsoleError.invalid("console.export.large");
         }
-        String header = HEADER + (showsBounces(visit) ? ",bounce" : "") + "\r\n";
-        return ConsoleResponse.download(fileName(visit), header.getBytes(UTF_8))
+
+        return ConsoleResponse.download(fileName(visit), HEADER.getBytes(UTF_8))
                 .with("Content-Type", "text/csv; charset=utf-8")
                 .followedBy(new EmailExport(visit, query));
     }
@@ -74,8 +76,8 @@ public final class EmailExport implements Iterator<byte[]> {
             Map<UUID, String> subjects = visit.subjectsOf(batch.items());
             cursor = batch.next();
             hasMore = cursor != null;
-            return batch.items().stream()
-                    .map(email -> row(email, subjects.get(email.id())))
+            return visit.operations().withStatus(batch.items()).stream()
+                    .map(email -> row(email, subjects.get(email.mail().id())))
                     .collect(Collectors.joining())
                     .getBytes(UTF_8);
         } catch (RuntimeException e) { // the status has been sent, so only the file can say that it is incomplete
@@ -85,7 +87,8 @@ public final class EmailExport implements Iterator<byte[]> {
         }
     }
 
-    private String row(TrackedMail email, @Nullable String subject) {
+    private static String row(EmailStatus status, @Nullable String subject) {
+        TrackedMail email = status.mail();
         return String.join(
                         ",",
                         cell(email.id()),
@@ -100,16 +103,22 @@ public final class EmailExport implements Iterator<byte[]> {
                         cell(
                                 email.log().isEmpty()
                                         ? null
-                                        : email.log().getLast().text()))
-                + (showsBounces(visit) ? "," + cell(describe(email.bounce())) : "") + "\r\n";
+                                        : email.log().getLast().text()),
+                        cell(describeBounce(status)))
+                + "\r\n";
     }
 
-    private static boolean showsBounces(Visit visit) {
-        return Search.tab(visit.parameters()) == Operations.Tab.UNDELIVERED;
-    }
-
-    private static @Nullable String describe(@Nullable Bounce bounce) {
-        return bounce == null ? null : (bounce.type() + " " + requireNonNullElse(bounce.status(), "")).strip();
+    /** Returns, for example, "SOFT 5.2.2; may have arrived". The mark has no column, because {@code bounce} was released as the last. */
+    private static @Nullable String describeBounce(EmailStatus email) {
+        Bounce bounce = email.mail().bounce();
+        List<String> parts = new ArrayList<>();
+        if (bounce != null) {
+            parts.add((bounce.type() + " " + requireNonNullElse(bounce.status(), "")).strip());
+        }
+        if (email.mayHaveArrived()) {
+            parts.add("may have arrived");
+        }
+        return parts.isEmpty() ? null : String.join("; ", parts);
     }
 
     private static String cell(@Nullable Object value) {

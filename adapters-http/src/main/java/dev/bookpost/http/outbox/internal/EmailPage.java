@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.outbox.internal.operations.EmailStatus;
 import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.application.outbox.internal.resend.ResendInfo;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -78,10 +79,15 @@ public record EmailPage(
         if (action.equals("copy")) {
             return sendCopy(visit, id);
         }
-        ConsoleError.requireDone(
-                action.equals("discard")
-                        ? visit.operations().discard(id)
-                        : visit.operations().requeue(id, action.equals("lift")));
+        switch (action) {
+            case "dismiss" ->
+                visit.dismissing(dismissals -> {
+                    dismissals.dismiss(id);
+                    return id;
+                });
+            case "discard" -> ConsoleError.requireDone(visit.operations().discard(id));
+            default -> ConsoleError.requireDone(visit.operations().requeue(id, action.equals("lift")));
+        }
         return visit.redirect("/mails/" + id + visit.search().queryString());
     }
 
@@ -92,7 +98,12 @@ public record EmailPage(
                         .orElseThrow(() -> ConsoleError.invalid("console.address.invalid"));
         int knownCopies = requireNonNullElse(
                 visit.parameters().parse("copies", "fault.unreadable", Integer::valueOf), Integer.MAX_VALUE);
-        UUID copyId = visit.resending(resends -> resends.sendCopy(id, address, knownCopies));
+        CopyRequest request = new CopyRequest(
+                address,
+                visit.parameters().first("correct").equals("true"),
+                knownCopies,
+                visit.parameters().first("open").equals("true"));
+        UUID copyId = visit.resending(resends -> resends.sendCopy(id, request)).id();
         return visit.redirect("/mails/" + copyId + visit.search().queryString());
     }
 

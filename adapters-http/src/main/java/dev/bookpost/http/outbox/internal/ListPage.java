@@ -3,21 +3,28 @@ package dev.bookpost.http.outbox.internal;
 import dev.bookpost.application.outbox.internal.operations.EmailStatus;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operations.Tab;
+import dev.bookpost.application.outbox.internal.resend.LossFilter;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.health.LossCause;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
 import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param isExact whether an action on all results would be accepted
  * @param next the cursor of the next page, if there is one
  * @param names of the recipients who have one, by address
+ * @param undelivered all open losses, whatever the search
  * @param done what the visitor has just done with how many emails, if anything
  */
 @NullMarked
@@ -47,14 +55,16 @@ public record ListPage(
         @Nullable String next,
         Map<String, String> names,
         Map<UUID, String> subjects,
-        @Nullable String done) {
+        UndeliveredList undelivered,
+        List<String> done) {
 
     static final int ROWS = 50;
 
     /** How many consecutive emails a search reads at a time, if no index narrows it. */
     private static final int WINDOW = 50_000;
 
-    private static final List<String> PAGE_FIELDS = List.of("state", "cursor", "window", "requeued", "discarded");
+    private static final List<String> PAGE_FIELDS =
+            List.of("state", "cursor", "window", "requeued", "discarded", "gone");
 
     static ConsoleResponse show(Visit visit) {
         Parameters given = visit.parameters();
@@ -62,7 +72,9 @@ public record ListPage(
         SearchText text = SearchText.of(visit);
         Tab tab = Search.tab(given);
         EmailQuery query = bounded(visit, text, Search.query(visit, text));
-        EmailQuery inTab = Search.inTab(visit, query);
+        UndeliveredList undelivered = operations.losses().undelivered(Instant.EPOCH);
+        EmailQuery allUndelivered = LossSearch.among(query, LossFilter.ANY.idsIn(undelivered));
+        EmailQuery inTab = tab == Tab.UNDELIVERED && !isByLoss(visit) ? allUndelivered : Search.inTab(visit, query);
         Page<TrackedMail> found = operations.search(inTab, given.page(ROWS));
         return visit.page(
                 "list",
@@ -72,28 +84,39 @@ public record ListPage(
                         query,
                         text.hasExactMatch(visit) && ignoredField(visit).isEmpty(),
                         tab,
-                        counts(operations, query, tab, inTab),
+                        counts(operations, query, tab, inTab, allUndelivered),
                         operations.withStatus(found.items()),
                         found.next(),
                         visit.host().names(found.items()),
                         visit.subjectsOf(found.items()),
+                        undelivered,
                         done(visit)));
     }
 
-    private static Map<Tab, Integer> counts(Operations operations, EmailQuery query, Tab open, EmailQuery inOpen) {
-        if (query.reason() == null && open != Tab.EXPIRED && open != Tab.UNDELIVERED) {
-            return operations.count(query);
-        }
+    private static Map<Tab, Integer> counts(
+            Operations operations, EmailQuery query, Tab open, EmailQuery inOpen, EmailQuery allUndelivered) {
         Map<Tab, Integer> counts = new EnumMap<>(Tab.class);
-        for (Tab tab : query.reason() == null ? List.of(Tab.ALL, open) : List.of(open)) {
-            counts.put(tab, operations.count(tab == open ? inOpen : query, MailDesk.MOST_COUNTED));
+        if (query.reason() == null) {
+            counts.putAll(operations.count(query));
+            counts.put(
+                    Tab.UNDELIVERED,
+                    operations.count(open == Tab.UNDELIVERED ? inOpen : allUndelivered, MailDesk.MOST_COUNTED));
+        }
+        if (!counts.containsKey(open) || (open == Tab.DEAD && inOpen.ids() != null)) {
+            counts.put(open, operations.count(inOpen, MailDesk.MOST_COUNTED));
         }
         return counts;
     }
 
+    private static boolean isByLoss(Visit visit) {
+        return LossSearch.FIELDS.stream()
+                .anyMatch(field -> !visit.parameters().first(field).isEmpty());
+    }
+
     /** Returns a parameter that is not a filter, such as a misspelled one. */
     public static Optional<String> ignoredField(Visit visit) {
-        return BulkPage.unknownField(visit, PAGE_FIELDS);
+        return BulkForm.unknownField(visit, PAGE_FIELDS)
+                .or(() -> LossSearch.fieldOfOtherTab(visit, Search.tab(visit.parameters())));
     }
 
     private static EmailQuery bounded(Visit visit, SearchText text, EmailQuery query) {
@@ -108,7 +131,7 @@ public record ListPage(
         if (query.ids() != null) {
             return false;
         }
-        if (text.isDomain() || Search.tab(visit.parameters()) == Tab.EXPIRED) {
+        if (text.isDomain() || (Search.tab(visit.parameters()) == Tab.EXPIRED && !isByLoss(visit))) {
             return true;
         }
         if (filter.recipients() == null && filter.reference() == null) {
@@ -131,9 +154,54 @@ public record ListPage(
         return visit.operations().count(query, MailDesk.MOST_COUNTED) == MailDesk.MOST_COUNTED;
     }
 
-    /** Whether to add a link to the tab of undelivered emails, which are counted only when it is open. */
-    public boolean linksToUndelivered() {
-        return tab != Tab.UNDELIVERED && searched.reason() == null;
+    /** Returns the link to a tab. Only the open one keeps the fields that select among losses. */
+    public String linkTo(Tab other) {
+        return (other == tab
+                        ? visit.search().with("state", tab)
+                        : visit.search().inWholeTab(other))
+                .queryString();
+    }
+
+    /** Returns the causes that the undelivered emails can be filtered by, the commonest first. */
+    public List<LossCause> causes() {
+        Map<LossCause, Long> counted = undelivered.emails().stream()
+                .collect(Collectors.groupingBy(UndeliveredEmail::cause, LinkedHashMap::new, Collectors.counting()));
+        LossCause.parse(visit.parameters().first("cause")).ifPresent(chosen -> counted.putIfAbsent(chosen, 0L));
+        return counted.entrySet().stream()
+                .sorted(Map.Entry.<LossCause, Long>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Describes the filters that a link has set, because the form has no fields for them. */
+    public List<String> linkedFilters() {
+        List<String> filters = new ArrayList<>();
+        if (searched.reason() != null) {
+            List<TrackedMail> dead = rows.stream().map(EmailStatus::mail).toList();
+            filters.add(
+                    visit.text(dead.isEmpty() ? Words.keyOfDeath(searched.reason(), 0, 0) : Words.keyOfDeath(dead)));
+        }
+        if (LossSearch.fieldOfOtherTab(visit, tab).isEmpty()) {
+            LossFilter filter = LossSearch.filterOf(visit);
+            if (filter.type() != null) {
+                filters.add(visit.text("console.loss." + filter.type()));
+            }
+            if (filter.after().isAfter(Instant.EPOCH)) {
+                filters.add(visit.text("console.lostSince", visit.words().dayAndClock(filter.after())));
+            }
+        }
+        return filters;
+    }
+
+    /** Returns the link that removes the {@link #linkedFilters}. */
+    public String linkToWholeTab() {
+        return visit.link("/mails")
+                + visit.search().inWholeTab(tab).with("reason", "").queryString();
+    }
+
+    /** Whether there may be older undelivered emails than this tab lists. */
+    public boolean isCut() {
+        return tab == Tab.UNDELIVERED && undelivered.isCut();
     }
 
     /** Whether only a part of the outbox was searched. */
@@ -197,10 +265,11 @@ public record ListPage(
     }
 
     /** Returns the label of the button for all results, with their number if that is known. */
-    public String labelForAll(String action) {
-        return isPartial()
-                ? visit.text("console." + action + ".all")
-                : visit.text("console." + action + ".these", visit.words().number(counts.getOrDefault(tab, 0)));
+    public String labelForAll(BulkAction action) {
+        return isPartial() || isCut()
+                ? visit.text("console." + action.word() + ".all")
+                : visit.text(
+                        "console." + action.word() + ".these", visit.words().number(counts.getOrDefault(tab, 0)));
     }
 
     /** Returns the failures that count toward the limit, plus the attempt that succeeded. */
@@ -208,18 +277,19 @@ public record ListPage(
         return email.attempts() + (email.state() == MailState.SENT ? 1 : 0);
     }
 
-    private static @Nullable String done(Visit visit) {
-        for (String action : List.of("requeued", "discarded")) {
-            Integer emails = visit.parameters().parse(action, "fault.unreadable", Integer::valueOf);
+    private static List<String> done(Visit visit) {
+        List<String> lines = new ArrayList<>();
+        for (String field : List.of("requeued", "discarded", "gone")) {
+            Integer emails = visit.parameters().parse(field, "fault.unreadable", Integer::valueOf);
             if (emails != null) {
-                return visit.text("console." + action, emails);
+                lines.add(visit.text(field.equals("gone") ? "check.gone" : "console." + field, emails));
             }
         }
-        return null;
+        return lines;
     }
 
-    /** Whether emails can be selected for a bulk action. */
-    public boolean offersActions() {
-        return visit.mayChange() && (tab == Tab.DEAD || tab == Tab.WAITING) && !rows.isEmpty();
+    /** Returns what the visitor can do with the listed emails. */
+    public List<BulkAction> actions() {
+        return visit.mayChange() ? BulkAction.offeredIn(tab) : List.of();
     }
 }

@@ -7,7 +7,6 @@ import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.health.Headline;
 import dev.bookpost.domain.outbox.internal.health.Impact;
-import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
 import dev.bookpost.domain.outbox.internal.replies.NoServer;
 import java.time.Duration;
@@ -16,15 +15,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shows whether emails are being sent, and if not, why.
  *
  * <p>Overview says "Sending normally" only if the fallback is not in use, no email is delayed, none has died or expired
- * in the last 24 hours, and any undelivered emails of that period are routine.
+ * in the last 24 hours, any undelivered emails of that period are routine, and no serious loss is open.
  *
  * @param acts none when the page only refreshes itself
  */
@@ -79,52 +76,28 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
         return headline().showsDelayed();
     }
 
-    /** Whether emails are being sent through the primary provider, and none is delayed or was lost in the last 24 hours. */
+    /** Whether emails are being sent through the primary provider, none is delayed, and no loss needs attention. */
     public boolean isAllWell() {
         return headline().isAllWell();
     }
 
     private Headline headline() {
-        return new Headline(flow, figures.delayed(), figures.losses(), usesFallback());
+        return new Headline(
+                flow,
+                figures.delayed(),
+                figures.losses().recent(),
+                figures.losses().open(),
+                usesFallback());
     }
 
-    /**
-     * A line of the headline.
-     *
-     * @param link lists its emails
-     */
-    public record Loss(String text, @Nullable String link) {}
-
-    /** Returns a line for each way in which emails were lost in the last 24 hours. */
-    public List<Loss> losses() {
-        Losses losses = figures.losses();
-        List<Loss> lines = new ArrayList<>();
-        for (Losses.Dead group : losses.dead()) {
-            String why = visit.text(Words.keyOfDeath(group.reason()));
-            lines.add(new Loss(
-                    visit.text("flow.lost.dead", visit.words().number(group.emails()), group.emails(), why), null));
-        }
-        for (Losses.Undelivered group : losses.undelivered()) {
-            String text = visit.text("flow.lost." + group.type(), visit.words().number(group.emails()), group.emails());
-            String why = group.details().isEmpty()
-                    ? ""
-                    : " ("
-                            + group.details().stream()
-                                    .map(visit.words()::explain)
-                                    .collect(Collectors.joining("; ")) + ")";
-            lines.add(new Loss(text + why, visit.link("/mails") + "?state=UNDELIVERED"));
-        }
-        line("flow.lost.expired", losses.expired(), visit.link("/mails") + "?state=EXPIRED")
-                .ifPresent(lines::add);
-        line("flow.lost.discarded", losses.discarded(), null).ifPresent(lines::add);
-        line("flow.lost.resent", losses.resent(), null).ifPresent(lines::add);
-        return lines;
+    /** Returns what the page says about lost emails. */
+    public LossLines losses() {
+        return new LossLines(visit, figures.losses());
     }
 
-    private Optional<Loss> line(String key, int emails, @Nullable String link) {
-        return emails == 0
-                ? Optional.empty()
-                : Optional.of(new Loss(visit.text(key, visit.words().number(emails), emails), link));
+    /** Returns the loss that is the headline's largest text, unless a stop or a delay matters more. */
+    public Optional<LossLines.Line> leadingLoss() {
+        return flow == MailFlow.FLOWING && !showsDelayed() ? losses().worst(headline()) : Optional.empty();
     }
 
     /** Returns the CSS class of the panel. */

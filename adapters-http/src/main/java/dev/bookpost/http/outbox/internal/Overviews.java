@@ -1,13 +1,13 @@
 package dev.bookpost.http.outbox.internal;
 
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
+import dev.bookpost.application.outbox.internal.operations.LossQueries;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.internal.health.Impact;
-import dev.bookpost.domain.outbox.internal.health.Losses;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public final class Overviews {
     public record Figures(
             MailDesk.Overview now,
             DelayedEmails delayed,
-            Losses losses,
+            LossQueries.Summary losses,
             Optional<MailboxStatus.Failure> mailboxFailure,
             List<ProviderStatus> providers,
             Set<UUID> notSent,
@@ -69,7 +69,7 @@ public final class Overviews {
         return new Figures(
                 now,
                 operations.delayed(),
-                operations.recentLosses(),
+                operations.losses().summary(),
                 operations.mailboxFailure(),
                 operations.providers(),
                 operations.notSent(now.delivery().recentBounces()),

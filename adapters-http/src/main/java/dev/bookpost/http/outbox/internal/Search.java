@@ -13,13 +13,10 @@ import java.net.URLEncoder;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -29,8 +26,20 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record Search(Map<String, String> fields) {
 
-    static final List<String> FIELDS =
-            List.of("state", "q", "subject", "reference", "kind", "since", "until", "reason", "window", "cursor");
+    static final List<String> FIELDS = List.of(
+            "state",
+            "q",
+            "subject",
+            "reference",
+            "kind",
+            "since",
+            "until",
+            "reason",
+            "cause",
+            "loss",
+            LossSearch.SINCE,
+            "window",
+            "cursor");
 
     private static final int LAST_YEAR = 9_999;
 
@@ -68,15 +77,7 @@ public record Search(Map<String, String> fields) {
 
     /** Limits a query to the chosen tab. */
     static EmailQuery inTab(Visit visit, EmailQuery query) {
-        Tab tab = tab(visit.parameters());
-        if (tab != Tab.UNDELIVERED) {
-            return query.in(tab.states());
-        }
-        Set<UUID> ids = new HashSet<>(visit.operations().undeliveredIds());
-        if (query.ids() != null) {
-            ids.retainAll(Set.copyOf(query.ids()));
-        }
-        return query.among(ids);
+        return LossSearch.narrow(visit, tab(visit.parameters()), query);
     }
 
     /** Limits a query to so many consecutive emails: the newest, or those that the field {@code window} chooses. */
@@ -124,6 +125,15 @@ public record Search(Map<String, String> fields) {
         changed.put("cursor", "");
         changed.put(field, value.toString());
         return new Search(changed);
+    }
+
+    /** Returns the first page of this search in a tab, without the fields that select among losses. */
+    Search inWholeTab(Tab tab) {
+        Search whole = with("state", tab);
+        for (String field : LossSearch.FIELDS) {
+            whole = whole.with(field, "");
+        }
+        return whole;
     }
 
     /** Returns the query string with its question mark, or nothing for an empty search. */

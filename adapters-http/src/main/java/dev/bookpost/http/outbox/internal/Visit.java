@@ -1,7 +1,10 @@
 package dev.bookpost.http.outbox.internal;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.application.outbox.internal.operations.CapturedInbox;
 import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.resend.DismissEmailsUseCase;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -52,6 +56,16 @@ public record Visit(
         return Search.of(parameters);
     }
 
+    /** Returns the link that lists the emails with this one's recipient and reference. */
+    public String linkToSameReference(TrackedMail email) {
+        Object reference = requireNonNullElse(email.referenceText(), email.reference());
+        return link("/mails")
+                + new Search(Map.of())
+                        .with("q", email.recipient())
+                        .with("reference", reference)
+                        .queryString();
+    }
+
     /** Whether to show buttons that change something. */
     public boolean mayChange() {
         return operations.operator().mayChange();
@@ -73,8 +87,18 @@ public record Visit(
 
     /** Runs work with the visitor's rights, and turns a refusal into the error that explains it. */
     <R> R resending(Function<ResendEmailsUseCase, R> work) {
+        return explainingRefusal(() -> work.apply(host.resends(operations)));
+    }
+
+    /** Like {@link #resending}, for dismissing emails. */
+    <R> R dismissing(Function<DismissEmailsUseCase, R> work) {
+        return explainingRefusal(
+                () -> work.apply(new DismissEmailsUseCase(operations.transactions(), operations.operator())));
+    }
+
+    private static <R> R explainingRefusal(Supplier<R> work) {
         try {
-            return work.apply(host.resends(operations));
+            return work.get();
         } catch (ResendRefusedException e) {
             throw new ConsoleError(
                     e.reason() == ResendRefusal.NOT_FOUND ? 404 : 409,

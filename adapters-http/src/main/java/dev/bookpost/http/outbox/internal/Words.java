@@ -6,6 +6,8 @@ import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.replies.BounceCause;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.internal.text.DistantDates;
@@ -15,6 +17,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -48,9 +51,32 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
         return patterns.apply(kind + ".title") == null ? kind : text(kind + ".title");
     }
 
-    /** Returns the key that says why a dead email is dead. */
-    public static String keyOfDeath(Reason reason) {
+    /**
+     * Returns the key that says why these dead emails are dead. With {@code hold-uncertain}, one attempt without a reply is stored as
+     * too many attempts.
+     *
+     * @param uncertain how many of them had such an attempt
+     */
+    public static String keyOfDeath(Reason reason, int emails, int uncertain) {
+        if (reason == Reason.ATTEMPTS && uncertain > 0) {
+            return uncertain == emails ? "reason.noReply" : "reason.ATTEMPTS.orNoReply";
+        }
         return reason == RecipientLimit.REASON ? "reason.limit" : "reason." + reason;
+    }
+
+    /** Like the other form, for at least one email. They all have the same reason. */
+    public static String keyOfDeath(List<TrackedMail> dead) {
+        return keyOfDeath(dead.getFirst().reason(), dead.size(), (int)
+                dead.stream().filter(TrackedMail::uncertain).count());
+    }
+
+    /** Returns a name such as "Mailbox full (5.2.2)". */
+    public String cause(LossCause cause) {
+        if (!cause.isStatus()) {
+            return text("cause." + cause.key());
+        }
+        String meaning = meaningOf(cause.key()).orElseGet(() -> text("cause.SOFT"));
+        return meaning.substring(0, 1).toUpperCase(locale) + meaning.substring(1) + " (" + cause.key() + ")";
     }
 
     /** Returns a line such as "Bounced: mailbox full". */
@@ -113,6 +139,11 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
     /** Leaves out the day if it is today. */
     public String recent(Instant time) {
         return daysUntil(time) == 0 ? clock(time) : dayAndClock(time);
+    }
+
+    /** Returns the time from one moment to another, or only one if they read the same. */
+    public String period(Instant first, Instant last) {
+        return recent(first).equals(recent(last)) ? recent(first) : recent(first) + " – " + recent(last);
     }
 
     /** Like {@link #recent}, with seconds. */

@@ -32,7 +32,7 @@ public record StaffOperations(Transactions transactions) implements DeskTransact
         try {
             return work.apply(new Operations(this, new Operator(member.email().value(), isOperator, isOperator, true)));
         } catch (Operator.NotPermitted e) {
-            throw new Refusal(Refusal.Code.FORBIDDEN);
+            throw Refusal.because(Refusal.Code.FORBIDDEN, "console.needsOperator");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.bookpost.application.desk.internal;
 
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.application.outbox.internal.resend.ResendTransactions;
 import dev.bookpost.application.outbox.internal.resend.ServiceEmails;
@@ -60,8 +61,7 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
     /** Queues a copy of any email, and returns the copy. */
     public TrackedMail resend(Member operator, UUID emailId) {
         Access.toChange(operator);
-        UUID copyId = explainingRefusal(() -> asStaff(operator).sendCopy(emailId, null));
-        return transactions.call(tx -> tx.mailDesk().find(copyId)).orElseThrow(Refusal::notFound);
+        return explainingRefusal(() -> asStaff(operator).sendCopy(emailId, CopyRequest.to(null)));
     }
 
     /** Queues a copy of the latest email that a member was sent about a booking, apart from reminders. */
@@ -76,7 +76,7 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
                         .filter(email -> email.reference().equals(bookingId) || mightMentionDate(actor, email, booking))
                         .findFirst()
                         .orElseThrow(() -> Refusal.because(Refusal.Code.WRONG_STATE, "booking.resend.none"));
-        explainingRefusal(() -> asStaff(actor).sendCopy(latest.id(), null, 0));
+        explainingRefusal(() -> asStaff(actor).sendCopy(latest.id(), CopyRequest.FIRST));
     }
 
     /** An email about several dates of a series refers only to the first of them. */
@@ -116,7 +116,7 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
         List<Refusal> refusals = new ArrayList<>();
         for (UUID emailId : failed) {
             try {
-                explainingRefusal(() -> asStaff(actor).sendCopy(emailId, null, 0));
+                explainingRefusal(() -> asStaff(actor).sendCopy(emailId, CopyRequest.FIRST));
             } catch (Refusal refusal) {
                 refusals.add(refusal);
             }
@@ -126,7 +126,7 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
         }
     }
 
-    private static UUID explainingRefusal(Supplier<UUID> resend) {
+    private static TrackedMail explainingRefusal(Supplier<TrackedMail> resend) {
         try {
             return resend.get();
         } catch (ResendRefusedException e) {

@@ -10,6 +10,7 @@ import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.member.Role;
@@ -211,7 +212,7 @@ class StudioResendTest {
         List.of(viewer, DESK).forEach(person -> person.submit("/console/mails/" + id, "do=copy"));
         ResendEmailsUseCase inOtherHost = ResendEmailsUseCase.of(
                 new Operations(store, new Operator("shop", true, true)), (mail, part) -> Optional.empty());
-        assertThatThrownBy(() -> inOtherHost.sendCopy(id, null)).hasMessage("UNVERIFIABLE");
+        assertThatThrownBy(() -> inOtherHost.sendCopy(id, CopyRequest.to(null))).hasMessage("UNVERIFIABLE");
         assertThat(STUDIO.column("select copy_id from email_copy")).isEmpty();
 
         String copy = resend(OWNER, id).expect(201).text("id");

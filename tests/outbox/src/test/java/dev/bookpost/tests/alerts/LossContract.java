@@ -87,7 +87,9 @@ public abstract class LossContract extends StoreFixture {
 
         assertThat(reports()).containsExactly("20 emails have bounced (5.7.26 sender authentication failed).");
         assertThat(console.page("/"))
-                .contains("/mails?state=UNDELIVERED\">20 emails have bounced (5.7.26 sender authentication failed)")
+                .contains(
+                        "state=UNDELIVERED&amp;loss=BOUNCED",
+                        ">20 emails have bounced (5.7.26 sender authentication failed)</a>")
                 .doesNotContain("Sending normally");
         assertThat(console.page("/?language=ko")).contains("메일 20통이 반송됐어요");
         assertThat(console.page("/mails?state=UNDELIVERED")).contains("lost19@").doesNotContain("fine0@", "annoyed0@");

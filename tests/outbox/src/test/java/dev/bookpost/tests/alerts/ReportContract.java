@@ -261,7 +261,8 @@ public abstract class ReportContract extends SubjectSearchContract {
         outbox.sendDue();
         UUID expired = end(commit(welcome(ANN)), OutboxContract.ended(MailState.EXPIRED, null), null);
 
-        assertThat(console.page("/")).contains("/mails?state=EXPIRED\">1 email has expired");
+        assertThat(console.page("/"))
+                .containsPattern("/mails\\?state=EXPIRED&amp;lostSince=[^\"]+\">1 email has expired");
         assertThat(Stream.of("/mails?state=EXPIRED", "/export?state=expired").map(console::page))
                 .allSatisfy(
                         page -> assertThat(page).contains(expired.toString()).doesNotContain(sent.toString()));
@@ -328,7 +329,7 @@ public abstract class ReportContract extends SubjectSearchContract {
         report(RelayState.PASSWORD_REFUSED);
         assertThat(console.page("/")).contains("1 email has expired").doesNotContain("None have been lost");
 
-        dead(welcome(ANN), Reason.REFUSED, SPAM);
+        UUID dead = dead(welcome(ANN), Reason.REFUSED, SPAM);
         report(RelayState.REACHABLE);
         database.passTime(Duration.ofHours(23));
         assertThat(console.page("/"))
@@ -337,7 +338,9 @@ public abstract class ReportContract extends SubjectSearchContract {
         assertThat(console.page("/?language=ko")).contains("메일 1통이 만료됐어요");
 
         database.passTime(HOUR);
-        assertThat(console.page("/")).contains("Sending normally").doesNotContain("has expired");
+        assertThat(console.page("/")).contains("1 email is dead").doesNotContain("has expired", "In the last 24 hours");
+        outbox.discard(dead);
+        assertThat(console.page("/")).contains("Sending normally");
     }
 
     @Test

@@ -107,7 +107,7 @@ public abstract class ConsoleContract extends ReportContract {
         dead(welcome(ANN), Reason.GIVEN_UP, "no");
         dead(welcome(BOB), Reason.REFUSED, "550 No");
 
-        assertThat(console.page("/")).containsOnlyOnce("?state=DEAD").contains("View all dead emails");
+        assertThat(console.page("/")).containsOnlyOnce("?state=DEAD\"").contains("?state=DEAD\">2<");
     }
 
     @Test

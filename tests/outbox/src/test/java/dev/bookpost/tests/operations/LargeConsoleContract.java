@@ -93,7 +93,8 @@ public abstract class LargeConsoleContract extends StoreFixture {
         database.store.bounces().add(commit(welcome(ANN)), BounceType.SOFT, "5.7.26");
         database.passTime(Duration.ofMinutes(1));
         Supplier<List<UndeliveredEmail>> found = () -> database.store
-                .readProblems(problems -> problems.undeliveredAfter(Instant.EPOCH))
+                .readProblems(
+                        problems -> problems.undeliveredAfter(Instant.EPOCH).emails())
                 .orElseThrow();
 
         IntStream.range(0, 9).forEach(batch -> database.addComplaints());

@@ -162,7 +162,7 @@ public abstract class PageTextsContract extends SearchContract {
         assertThat(lines).hasSize(1 + 511).doesNotHaveDuplicates();
         assertThat(lines.getLast())
                 .contains(ANN, ",\"'=1+1, \"\"x\"\"\",", ",\"'007\",")
-                .endsWith(",\"'@SUM(A1) https://a.example/...\"");
+                .endsWith(",\"'@SUM(A1) https://a.example/...\",");
     }
 
     @Test

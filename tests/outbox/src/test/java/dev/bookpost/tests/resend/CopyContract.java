@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BounceType;
@@ -219,7 +220,7 @@ abstract class CopyContract extends KeepingPrivilegesContract {
                     erasure.add(CompletableFuture.runAsync(() -> outbox.erase(ANN)));
                     Eventually.until(database::hasLockWait);
                 })
-                .sendCopy(id, null);
+                .sendCopy(id, CopyRequest.to(null));
         erasure.getFirst().join();
 
         assertThat(database.dump()).doesNotContain(ANN, "Hello");

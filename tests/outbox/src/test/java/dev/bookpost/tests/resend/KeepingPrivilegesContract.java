@@ -15,10 +15,12 @@ import dev.bookpost.outbox.ResendResult.Outcome;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.operations.ConsoleClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A database user who lacks rights on the tables for resending can do everything else. */
@@ -27,6 +29,10 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
 
     /** Runs a test as a user who has these privileges on the two tables, and all on the others. */
     private void withPrivileges(String privileges, Duration keepContents, Runnable test) {
+        withPrivileges(".*_(kept|copy)", privileges, keepContents, test);
+    }
+
+    private void withPrivileges(String onTables, String privileges, Duration keepContents, Runnable test) {
         String user = "app_" + UUID.randomUUID().toString().substring(0, 8);
         boolean isPostgres = database.url.startsWith("jdbc:postgresql");
         boolean isMysql = !isPostgres && !database.url.startsWith("jdbc:h2");
@@ -40,7 +46,7 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
                         "select 'bookpost.' || table_name from information_schema.tables where table_schema = 'bookpost'")
                 : PrefixedMigrations.tableNames("bookpost_");
         for (String table : tables) {
-            String granted = table.matches(".*_(kept|copy)") ? privileges : ALL;
+            String granted = table.matches(onTables) ? privileges : ALL;
             if (!granted.isEmpty()) {
                 Jdbc.query(database.pool, "grant " + granted + " on " + table + " to " + user);
             }
@@ -103,12 +109,29 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
                     .allMatch(page -> page.contains(ANN));
             assertThat(console.page("/mails/" + dead)).contains("value=\"requeue\"");
             assertRefused(dead, Outcome.NO_PRIVILEGE);
+            LossConsole losses = new LossConsole(console);
+            assertThat(losses.run("do=dismiss-all")).contains("1 email was dismissed");
             assertThat(status(dead).state()).isEqualTo(MailState.DEAD);
             outbox.erase(ANN);
             assertThat(database.dump()).doesNotContain(ANN);
             database.passTime(Duration.ofDays(31));
             outbox.start();
             Eventually.until(() -> outbox.status(id).isEmpty());
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({".*_act, dismiss, action log", ".*_(history|email), dismiss, history", ".*_copy, resend, “copy” tables"
+    })
+    void a_missing_right_is_named_and_the_loss_stays_open(String tables, String action, String named) {
+        UUID id = send(welcome(ANN));
+        database.store.bounces().add(id, BounceType.SOFT, "5.7.26");
+        LossConsole losses = new LossConsole(console);
+        String form = ConsoleClient.hiddenFieldsOf(losses.ask("do=" + action + "-all"));
+
+        withPrivileges(tables, "select", WEEK, () -> {
+            assertThat(ConsoleClient.textOf(console.post("/mails", form))).contains(named, "Grant it");
+            assertThat(losses.undelivered()).containsExactly(id);
         });
     }
 }

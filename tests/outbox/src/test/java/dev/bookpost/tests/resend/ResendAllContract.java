@@ -2,7 +2,8 @@ package dev.bookpost.tests.resend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.internal.resend.ResendSelection;
+import dev.bookpost.application.outbox.internal.resend.LossFilter;
+import dev.bookpost.application.outbox.internal.resend.LossSelection;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -22,8 +23,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Resend all, under Undelivered, on every database. */
-public abstract class ResendAllContract extends CopyContract {
-    private static final ResendSelection ALL = new ResendSelection(EmailQuery.of(MailDesk.Filter.ANY), null);
+abstract class ResendAllContract extends CopyContract {
+    private static final LossSelection ALL =
+            new LossSelection(EmailQuery.of(MailDesk.Filter.ANY), null, LossFilter.ANY, Instant.MAX);
 
     private String resendAll(String filter) {
         return confirm(console.page("/resend?" + filter));
@@ -49,7 +51,7 @@ public abstract class ResendAllContract extends CopyContract {
         send(welcome(BOB));
         database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
         assertThat(console.page("/")).contains("30 emails have bounced");
-        assertThat(console.page("/mails?state=UNDELIVERED")).contains("resend?state=UNDELIVERED");
+        assertThat(console.page("/mails?state=UNDELIVERED")).contains("Resend all 30");
         String question = console.page("/resend");
 
         assertThat(question).contains("Resend 30 emails?");
@@ -181,7 +183,7 @@ public abstract class ResendAllContract extends CopyContract {
                     other.add(CompletableFuture.supplyAsync(() -> confirm(question)));
                     Eventually.until(database::hasLockWait);
                 })
-                .resendAll(ALL);
+                .resendAll(ALL, false);
 
         assertThat(other.getFirst().join()).contains("No copies were queued");
         assertThat(deliver()).containsExactly("confirmed");
@@ -191,7 +193,7 @@ public abstract class ResendAllContract extends CopyContract {
     void a_cancellation_that_commits_during_the_action_stops_the_confirmation() {
         bounced(inGroup("confirmed"));
 
-        var report = interruptedBy(() -> commit(inGroup("cancelled"))).resendAll(ALL);
+        var report = interruptedBy(() -> commit(inGroup("cancelled"))).resendAll(ALL, false);
 
         assertThat(report.skipped()).isEqualTo(Map.of(ResendRefusal.SUPERSEDED, 1));
         assertThat(deliver()).containsExactly("cancelled");

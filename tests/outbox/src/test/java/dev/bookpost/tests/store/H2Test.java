@@ -12,7 +12,8 @@ import dev.bookpost.tests.operations.CaptureContract;
 import dev.bookpost.tests.operations.ConsoleContract;
 import dev.bookpost.tests.operations.IncidentContract;
 import dev.bookpost.tests.providers.ProviderContract;
-import dev.bookpost.tests.resend.ResendAllContract;
+import dev.bookpost.tests.resend.DeletionSizeContract;
+import dev.bookpost.tests.resend.MixedLossesContract;
 import dev.bookpost.tests.schema.MigrationContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
@@ -86,7 +87,16 @@ class H2Test {
 
     @Nested
     @Tag("slow")
-    class Resend extends ResendAllContract {
+    class Resend extends MixedLossesContract {
+        @Override
+        protected String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
+    @Tag("slow")
+    class DeletionSize extends DeletionSizeContract {
         @Override
         protected String createDatabase() {
             return inMemory("");

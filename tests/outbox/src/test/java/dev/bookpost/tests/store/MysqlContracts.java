@@ -19,7 +19,8 @@ import dev.bookpost.tests.operations.ConsoleContract;
 import dev.bookpost.tests.operations.IncidentContract;
 import dev.bookpost.tests.operations.LargeConsoleContract;
 import dev.bookpost.tests.providers.ProviderContract;
-import dev.bookpost.tests.resend.ResendAllContract;
+import dev.bookpost.tests.resend.DeletionSizeContract;
+import dev.bookpost.tests.resend.MixedLossesContract;
 import dev.bookpost.tests.schema.MigrationContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
@@ -89,7 +90,15 @@ abstract class MysqlContracts {
     }
 
     @Nested
-    class Resend extends ResendAllContract {
+    class Resend extends MixedLossesContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class DeletionSize extends DeletionSizeContract {
         @Override
         protected String createDatabase() {
             return server().createDatabase();

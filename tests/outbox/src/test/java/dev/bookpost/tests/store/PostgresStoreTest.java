@@ -12,7 +12,7 @@ import dev.bookpost.tests.operations.CaptureContract;
 import dev.bookpost.tests.operations.ConsoleContract;
 import dev.bookpost.tests.operations.IncidentContract;
 import dev.bookpost.tests.operations.LargeConsoleContract;
-import dev.bookpost.tests.resend.ResendAllContract;
+import dev.bookpost.tests.resend.MixedLossesContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
 import dev.bookpost.tests.spring.SpareConnectionsContract;
@@ -90,7 +90,7 @@ class PostgresStoreTest {
     }
 
     @Nested
-    class Resend extends ResendAllContract {
+    class Resend extends MixedLossesContract {
         @Override
         protected String createDatabase() {
             return TestDatabase.createEmpty("resend_contract");

@@ -5,10 +5,13 @@ import dev.bookpost.domain.outbox.CapturedEmails;
 import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
 import dev.bookpost.smtp.outbox.internal.Subjects;
+import dev.bookpost.smtp.outbox.internal.mime.CopiedMessage;
 import dev.bookpost.smtp.outbox.provider.internal.CaptureReader;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -50,5 +53,12 @@ public record EmailPreviews(MailPreview composer, PayloadCipher cipher) implemen
     @Override
     public boolean canDecrypt(Mail mail) {
         return cipher.decrypt(mail.contents()).isPresent();
+    }
+
+    @Override
+    public String contentsOfCopy(Mail mail, Instant queuedAt) {
+        return MessageContent.isPayloadOf(mail)
+                ? cipher.editMessage(mail.contents(), payload -> CopiedMessage.redate(payload, queuedAt))
+                : mail.contents();
     }
 }

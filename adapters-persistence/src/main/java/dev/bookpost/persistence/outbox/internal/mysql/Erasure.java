@@ -100,7 +100,21 @@ final class Erasure {
     }
 
     private void eraseFromEmails(Function<DSLContext, List<UUID>> query) {
-        Sql.batches(transactions.call(query)).forEach(batch -> inPortions(batch, this::eraseFromBatch));
+        for (List<UUID> batch : Sql.batches(transactions.call(query))) {
+            // Erasing an email also erases its relatives. Doing that first keeps their contents out of its transaction.
+            inPortions(
+                    transactions.call(db -> relativesOfOwn(db, batch)),
+                    (db, ids) -> new MysqlResendRepository(db).eraseRelatives(ids));
+            inPortions(batch, this::eraseFromBatch);
+        }
+    }
+
+    private List<UUID> relativesOfOwn(DSLContext db, List<UUID> ids) {
+        List<UUID> own = db.select(EMAIL.ID)
+                .from(Sql.byKey(db, EMAIL))
+                .where(EMAIL.ID.in(ids), EMAIL.RECIPIENT.eq(address))
+                .fetch(EMAIL.ID);
+        return List.copyOf(new MysqlResendRepository(db).relativesOf(own));
     }
 
     private void inPortions(List<UUID> ids, BiConsumer<DSLContext, List<UUID>> work) {

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,11 @@ record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepo
 
     @Override
     public boolean add(UUID emailId, BounceType type, @Nullable String status) {
+        return add(emailId, type, status, BounceDetails.NONE);
+    }
+
+    @Override
+    public boolean add(UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
         return transactions.call(db -> {
             // The lock keeps out another reader of the same report, and an erasure that a suppression would undo.
             String recipient = db.select(EMAIL.RECIPIENT)
@@ -59,6 +65,7 @@ record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepo
                     .set(BOUNCE.EMAIL_ID, emailId)
                     .set(BOUNCE.TYPE, type.name())
                     .set(BOUNCE.STATUS, status)
+                    .set(BOUNCE.AT_FORWARD, details.isAtForward())
                     .set(BOUNCE.RECEIVED_AT, Sql.NOW)
                     .execute();
             if (type == BounceType.HARD) {

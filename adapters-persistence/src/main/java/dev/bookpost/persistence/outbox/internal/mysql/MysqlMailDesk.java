@@ -22,6 +22,7 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
@@ -249,6 +250,11 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
     @Override
     public Optional<ResendRepository> resends() {
         return Optional.of(new MysqlResendRepository(db));
+    }
+
+    @Override
+    public Optional<LossRepository> losses() {
+        return Optional.of(new MysqlLossRepository(db));
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.ACT;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.BOUNCE;
-import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DELIVERY;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DISPATCHER;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static java.util.Objects.requireNonNull;
@@ -18,14 +17,15 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.health.DelayRule;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
-import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
@@ -65,6 +65,14 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
         return new MysqlWaits(db)
                 .findExpired(EMAIL.EXPIRES_AT.gt(time), MailDesk.MOST_COUNTED)
                 .size();
+    }
+
+    @Override
+    public List<UUID> idsExpiredAfter(Instant time) {
+        List<UUID> ids =
+                new ArrayList<>(new MysqlWaits(db).findExpired(EMAIL.EXPIRES_AT.gt(time), MailDesk.MOST_COUNTED));
+        ids.addAll(finishedAfter(time, EMAIL.ID, EMAIL.STATE.eq(MailState.EXPIRED.name())));
+        return ids;
     }
 
     @Override
@@ -145,65 +153,28 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
     }
 
     @Override
-    public List<UndeliveredEmail> bouncedAfter(Instant time) {
-        var bounce = BOUNCE.as("latest");
-        Table<?> latest = db.select(BOUNCE.EMAIL_ID, BOUNCE.TYPE, BOUNCE.STATUS, BOUNCE.RECEIVED_AT)
-                .from(Sql.forceIndex(db, BOUNCE, "by_time"))
-                .where(BOUNCE.RECEIVED_AT.gt(time))
-                .orderBy(BOUNCE.RECEIVED_AT.desc())
-                .limit(MOST_SEARCHED)
-                .asTable(bounce);
-        var earlier = BOUNCE.as("earlier");
-        Condition isItsEmail = EMAIL.ID.eq(bounce.EMAIL_ID);
-        Field<Integer> earlierBounces = DSL.field(DSL.selectCount()
-                .from(earlier)
-                .where(
-                        earlier.EMAIL_ID.eq(bounce.EMAIL_ID),
-                        earlier.TYPE.ne(BounceType.COMPLAINT.name()),
-                        earlier.RECEIVED_AT.lt(bounce.RECEIVED_AT)));
-        Function<Condition, List<UndeliveredEmail>> query = isWanted -> db.select(
-                        bounce.EMAIL_ID,
-                        DSL.field(DSL.select(EMAIL.RECIPIENT).from(EMAIL).where(isItsEmail)),
-                        bounce.TYPE.convertFrom(BounceType::valueOf),
-                        bounce.STATUS,
-                        DSL.field(DSL.select(DELIVERY.FAILURE)
-                                .from(DELIVERY)
-                                .where(DELIVERY.EMAIL_ID.eq(bounce.EMAIL_ID))),
-                        DSL.field(DSL.select(EMAIL.NEXT_ATTEMPT_AT)
-                                .from(EMAIL)
-                                .where(Lane.FINISHED.hasEmail(), isItsEmail)),
-                        bounce.RECEIVED_AT)
-                .from(latest)
-                .where(bounce.TYPE.ne(BounceType.COMPLAINT.name()), earlierBounces.eq(0), isWanted)
-                .orderBy(bounce.RECEIVED_AT.desc())
-                .limit(MailDesk.MOST_COUNTED)
-                .fetch(Records.mapping(UndeliveredEmail::bounced));
-        return new MysqlResendRepository(db).withoutResent(bounce.EMAIL_ID, query);
+    public UndeliveredList undeliveredAfter(Instant time) {
+        return new MysqlLossRepository(db).openAfter(time);
     }
 
-    /** The index has the state but not the reason, so this first finds the times at which any email was discarded. */
-    @Override
-    public List<UndeliveredEmail> suppressedAfter(Instant time) {
+    /** Returns the times at which any email was discarded. The index has the state, but not the reason. */
+    List<Instant> timesOfDiscardsAfter(Instant time) {
         Table<?> latest = lastFinished(EMAIL.NEXT_ATTEMPT_AT.gt(time), EMAIL.NEXT_ATTEMPT_AT);
         Field<Instant> at = latest.field(EMAIL.NEXT_ATTEMPT_AT);
-        List<Instant> times = db.selectDistinct(at)
+        return db.selectDistinct(at)
                 .from(latest)
                 .where(hasState(latest, MailState.DISCARDED))
                 .orderBy(at.desc())
                 .limit(MailDesk.MOST_COUNTED)
                 .fetch(at);
-        Function<Condition, List<UndeliveredEmail>> query =
-                isWanted -> db.select(EMAIL.ID, EMAIL.RECIPIENT, EMAIL.NEXT_ATTEMPT_AT)
-                        .from(Lane.index(db))
-                        .where(
-                                Lane.FINISHED.hasEmail(),
-                                EMAIL.NEXT_ATTEMPT_AT.in(times),
-                                EMAIL.REASON.eq(Reason.SUPPRESSED.name()),
-                                isWanted)
-                        .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
-                        .limit(MailDesk.MOST_COUNTED)
-                        .fetch(Records.mapping(UndeliveredEmail::suppressed));
-        return times.isEmpty() ? List.of() : new MysqlResendRepository(db).withoutResent(EMAIL.ID, query);
+    }
+
+    @Override
+    public Set<UUID> uncertainAmongDead(List<UUID> ids) {
+        return db.select(EMAIL.ID)
+                .from(Sql.byKey(db, EMAIL))
+                .where(EMAIL.ID.in(ids), EMAIL.UNCERTAIN.eq(true))
+                .fetchSet(EMAIL.ID);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.BOUNCE;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTENT;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.COPY;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DELIVERY;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.KEPT;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
@@ -43,16 +44,22 @@ final class MysqlResendRepository extends SqlResendRepository {
                     .where(EMAIL.ID.eq(KEPT.EMAIL_ID))),
             DSL.inline(KeepPolicy.MAX_BYTES));
 
-    private static final ResendTables TABLES = new ResendTables(
+    static final ResendTables TABLES = new ResendTables(
             new ResendTables.Emails(
                     EMAIL.ID,
                     EMAIL.SEQ,
                     EMAIL.RECIPIENT,
                     EMAIL.GROUP_KEY,
-                    EMAIL.REASON,
+                    EMAIL.REFERENCE,
                     EMAIL.DUE_AT,
                     EMAIL.HOLDS_GROUP.eq(true),
                     EMAIL.HOLDS_GROUP.eq(false)),
+            new ResendTables.Outcomes(
+                    EMAIL.STATE,
+                    EMAIL.REASON,
+                    EMAIL.NEXT_ATTEMPT_AT,
+                    EMAIL.DISMISSED_AT,
+                    DSL.field(DSL.select(DELIVERY.FAILURE).from(DELIVERY).where(DELIVERY.EMAIL_ID.eq(EMAIL.ID)))),
             new ResendTables.Kept(
                     KEPT.EMAIL_ID,
                     KEPT.PERIOD_MILLIS,
@@ -63,7 +70,8 @@ final class MysqlResendRepository extends SqlResendRepository {
                     new ResendTables.Contents(
                             KEPT.PAYLOAD, KEPT.SHARED_PAYLOAD, KEPT.VERSION, KEPT.BULK, KEPT.EXPIRES_AT)),
             new ResendTables.Links(COPY.COPY_ID, COPY.ORIGINAL_ID, COPY.FIRST_ID, COPY.FIRST_SEQ, COPY.COPIED_AT),
-            new ResendTables.Bounces(BOUNCE.EMAIL_ID, BOUNCE.TYPE),
+            new ResendTables.Bounces(
+                    BOUNCE.EMAIL_ID, BOUNCE.TYPE, BOUNCE.STATUS, BOUNCE.RECEIVED_AT, BOUNCE.AT_FORWARD),
             SUPPRESSION.RECIPIENT,
             Sql.NOW);
 
@@ -133,7 +141,7 @@ final class MysqlResendRepository extends SqlResendRepository {
     }
 
     @Override
-    public Set<UUID> lock(Collection<UUID> ids) {
+    protected Set<UUID> lockRows(Collection<UUID> ids) {
         return Set.copyOf(Sql.lock(
                 db,
                 EMAIL.ID,
@@ -142,7 +150,7 @@ final class MysqlResendRepository extends SqlResendRepository {
     }
 
     @Override
-    public UUID addCopy(NewCopy copy) {
+    protected UUID insertCopy(NewCopy copy) {
         TrackedMail original = copy.original();
         UUID id = RowIds.next();
         CopyPayload payload = CopyPayload.of(copy);
@@ -174,16 +182,24 @@ final class MysqlResendRepository extends SqlResendRepository {
                 .set(EMAIL.LOG, "[]")
                 .set(EMAIL.SUBJECT, copy.keptSubject())
                 .execute();
-        if (original.state() == MailState.DEAD) {
+        if (copy.discardsOriginal()) {
             new EmailWrites(db).discard(List.of(original.id()), Reason.OPERATOR);
         }
         return id;
     }
 
     @Override
-    public void log(UUID action, String operator, String kind, int emails) {
+    protected void clearSubjects(List<UUID> ids) {
+        db.update(Sql.byKey(db, EMAIL))
+                .setNull(EMAIL.SUBJECT)
+                .where(EMAIL.ID.in(ids))
+                .execute();
+    }
+
+    @Override
+    protected void addToLog(UUID entry, String operator, MailDesk.Act.Kind kind, String exactKind, int emails) {
         Acts acts = new Acts(db);
-        acts.add(action, operator, MailDesk.Act.Kind.REQUEUED, emails);
-        acts.setExactKind(action, kind);
+        acts.add(entry, operator, kind, emails);
+        acts.setExactKind(entry, exactKind);
     }
 }

@@ -22,7 +22,13 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record ResendTables(
-        Emails emails, Kept kept, Links links, Bounces bounces, TableField<?, String> suppressed, Field<Instant> now) {
+        Emails emails,
+        Outcomes outcomes,
+        Kept kept,
+        Links links,
+        Bounces bounces,
+        TableField<?, String> suppressed,
+        Field<Instant> now) {
 
     /**
      * All queued and finished emails.
@@ -35,10 +41,23 @@ public record ResendTables(
             Field<Long> seq,
             Field<String> recipient,
             Field<String> group,
-            Field<String> reason,
+            Field<UUID> reference,
             Field<Instant> dueAt,
             Condition holdsGroup,
             Condition hasLeftGroup) {}
+
+    /**
+     * What became of an email, in the table of {@link Emails}.
+     *
+     * @param endedAt has a meaning only if the email has finished
+     * @param providerFailure why its provider did not send it, or null
+     */
+    public record Outcomes(
+            Field<String> state,
+            Field<String> reason,
+            Field<Instant> endedAt,
+            Field<Instant> dismissedAt,
+            Field<String> providerFailure) {}
 
     /**
      * The kept contents.
@@ -87,7 +106,12 @@ public record ResendTables(
             Field<Instant> copiedAt) {}
 
     /** Bounces and complaints. */
-    public record Bounces(TableField<?, UUID> emailId, Field<String> type) {}
+    public record Bounces(
+            TableField<?, UUID> emailId,
+            Field<String> type,
+            Field<String> status,
+            Field<Instant> receivedAt,
+            Field<Boolean> atForward) {}
 
     static Table<?> tableOf(TableField<?, ?> column) {
         return requireNonNull(column.getTable());

@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox.internal.resend;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
@@ -64,7 +65,16 @@ final class Savepoints {
         return requireNonNull(result.get());
     }
 
-    static boolean isDenied(DataAccessException failure) {
+    /** Returns the work's result, or throws the refusal that names the missing right. The transaction must then be rolled back. */
+    static <T> T refuseIfDenied(ResendRefusal refusal, Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (DataAccessException e) {
+            throw isDenied(e) ? refusal.exception() : e;
+        }
+    }
+
+    private static boolean isDenied(DataAccessException failure) {
         return failure.getCause() instanceof SQLException cause
                 && (DENIED_STATES.contains(String.valueOf(cause.getSQLState()))
                         || DENIED_CODES.contains(cause.getErrorCode()));

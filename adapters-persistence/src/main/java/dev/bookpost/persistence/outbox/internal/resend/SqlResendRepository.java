@@ -3,22 +3,26 @@ package dev.bookpost.persistence.outbox.internal.resend;
 import static dev.bookpost.persistence.outbox.internal.resend.ResendTables.tableOf;
 
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
+import dev.bookpost.domain.outbox.internal.resend.LoggedAction;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository.Shortened;
 import dev.bookpost.domain.outbox.internal.resend.StoredContents;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -26,8 +30,6 @@ import org.jooq.Record;
 import org.jooq.Record2;
 import org.jooq.Records;
 import org.jooq.Select;
-import org.jooq.Table;
-import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 /** The queries for keeping and resending that are the same on every database. Each store adds the writes to its own queue. */
 @NullMarked
 public abstract class SqlResendRepository implements ResendRepository {
-
-    private static final int WINDOW_ROWS = 5_000;
 
     private final DSLContext db;
     private final ResendTables tables;
@@ -59,6 +59,34 @@ public abstract class SqlResendRepository implements ResendRepository {
     protected abstract Field<Instant> keptAtPlus(Duration period);
 
     protected abstract Optional<StoredContents> contentsOfDead(UUID id);
+
+    protected abstract Set<UUID> lockRows(Collection<UUID> ids);
+
+    protected abstract UUID insertCopy(NewCopy copy);
+
+    protected abstract void clearSubjects(List<UUID> ids);
+
+    /** Earlier releases show the kind, because they do not know the exact one. */
+    protected abstract void addToLog(UUID entry, String operator, MailDesk.Act.Kind kind, String exactKind, int emails);
+
+    @Override
+    public Set<UUID> lock(Collection<UUID> ids) {
+        return Savepoints.refuseIfDenied(ResendRefusal.NO_PRIVILEGE_ON_EMAILS, () -> lockRows(ids));
+    }
+
+    @Override
+    public UUID addCopy(NewCopy copy) {
+        return Savepoints.refuseIfDenied(ResendRefusal.NO_PRIVILEGE_ON_EMAILS, () -> insertCopy(copy));
+    }
+
+    @Override
+    public void log(UUID entry, String operator, LoggedAction action, int emails) {
+        MailDesk.Act.Kind kind = action.countsAsResent() ? MailDesk.Act.Kind.REQUEUED : StoreConventions.OTHER_ACT;
+        Savepoints.refuseIfDenied(ResendRefusal.NO_PRIVILEGE_ON_EMAILS, () -> {
+            addToLog(entry, operator, kind, action.name(), emails);
+            return entry;
+        });
+    }
 
     @Override
     public Optional<String> checkPrivileges() {
@@ -100,35 +128,52 @@ public abstract class SqlResendRepository implements ResendRepository {
                 new Shortened(0, false));
     }
 
-    /** Deletes the contents of erased emails, and of their copies to other addresses. A user who may not do that keeps none. */
+    /** Deletes the kept contents of these erased emails, and the contents and subjects of their {@link #relativesOf relatives}. */
     public void erase(Collection<UUID> ids) {
+        Set<UUID> done = new HashSet<>(ids);
+        deleteContents(ids);
+        while (true) { // clearing a subject waits for an operator who is making another copy
+            List<UUID> relatives = relativesOf(ids).stream().filter(done::add).toList();
+            if (relatives.isEmpty()) {
+                return;
+            }
+            eraseRelatives(relatives);
+        }
+    }
+
+    /** Deletes the kept contents and the subjects of these emails, which stay in the queue or the history. */
+    public void eraseRelatives(List<UUID> ids) {
+        clearSubjects(ids);
+        deleteContents(ids);
+    }
+
+    /** A user who may not delete contents keeps none. */
+    private void deleteContents(Collection<UUID> ids) {
         if (!ids.isEmpty()) {
             Savepoints.ifPermitted(db, () -> new KeptCleanup(db, tables).delete(ids) > 0);
-            Savepoints.ifPermitted(
-                    db,
-                    () -> new KeptCleanup(db, tables)
-                                    .delete(linksFrom(ids).stream()
-                                            .map(Link::copyId)
-                                            .toList())
-                            > 0);
         }
     }
 
     /**
-     * Runs a query for lost emails, and leaves out those that have been resent.
-     *
-     * @param id the column in which the query has the email's id
-     * @param query must add the condition that it is given
+     * Returns the other emails that have the contents of these for the same person: their families, and all copies that were made of
+     * those. For example, that includes the original of a copy to a corrected address, but not the original of a test.
      */
-    public <T> List<T> withoutResent(Field<UUID> id, Function<Condition, List<T>> query) {
-        List<T> all = query.apply(DSL.noCondition());
-        Table<?> table = tableOf(links.copyId());
-        if (all.isEmpty() || !Savepoints.ifPermitted(db, () -> db.fetchExists(table))) {
-            return all;
+    public Set<UUID> relativesOf(Collection<UUID> ids) {
+        return ids.isEmpty() ? Set.of() : Savepoints.ifPermitted(db, () -> findRelatives(ids), Set.of());
+    }
+
+    private Set<UUID> findRelatives(Collection<UUID> ids) {
+        Set<UUID> found = new HashSet<>(ids);
+        linksOfCopies(ids).forEach(link -> found.add(link.firstId()));
+        Collection<UUID> newest = List.copyOf(found);
+        while (!newest.isEmpty()) {
+            newest = Stream.concat(linksFrom(newest).stream(), linksOfOriginals(newest).stream())
+                    .map(Link::copyId)
+                    .filter(found::add)
+                    .toList();
         }
-        return query.apply(
-                DSL.field(DSL.selectCount().from(table).where(links.originalId().eq(id)))
-                        .eq(0));
+        found.removeAll(Set.copyOf(ids));
+        return found;
     }
 
     @Override
@@ -173,6 +218,11 @@ public abstract class SqlResendRepository implements ResendRepository {
         return findLinks(links.firstId().in(firstIds));
     }
 
+    @Override
+    public List<Link> linksOfOriginals(Collection<UUID> ids) {
+        return findLinks(links.originalId().in(ids));
+    }
+
     private List<Link> findLinks(Condition which) {
         return db.select(links.copyId(), links.originalId(), links.firstId(), links.firstSeq())
                 .from(tableOf(links.copyId()))
@@ -198,39 +248,7 @@ public abstract class SqlResendRepository implements ResendRepository {
                     DSL.val(link.firstSeq()),
                     tables.now());
         }
-        try {
-            insert.execute();
-        } catch (DataAccessException e) {
-            throw Savepoints.isDenied(e) ? ResendRefusal.NO_PRIVILEGE.exception() : e;
-        }
-    }
-
-    @Override
-    public Window nextUndelivered(long afterSeq, long upToSeq) {
-        long last = db.select(emails.seq())
-                .from(tableOf(emails.id()))
-                .where(emails.seq().gt(afterSeq), emails.seq().le(upToSeq))
-                .orderBy(emails.seq())
-                .limit(DSL.inline(1))
-                .offset(DSL.inline(WINDOW_ROWS - 1))
-                .fetchOptional(emails.seq())
-                .orElse(upToSeq);
-        ResendTables.Bounces bounces = tables.bounces();
-        // A scalar subquery, because the planner may answer EXISTS by hashing the whole table.
-        Field<Integer> bounceCount = DSL.field(DSL.selectCount()
-                .from(tableOf(bounces.emailId()))
-                .where(bounces.emailId().eq(emails.id()), bounces.type().ne(BounceType.COMPLAINT.name())));
-        List<UUID> ids = db.select(emails.id())
-                .from(tableOf(emails.id()))
-                .where(emails.seq().gt(afterSeq), emails.seq().le(last))
-                .and(emails.reason().eq(Reason.SUPPRESSED.name()).or(bounceCount.gt(0)))
-                .and(DSL.field(DSL.selectCount()
-                                .from(tableOf(links.copyId()))
-                                .where(links.originalId().eq(emails.id())))
-                        .eq(0))
-                .orderBy(emails.seq())
-                .fetch(emails.id());
-        return new Window(ids, last);
+        Savepoints.refuseIfDenied(ResendRefusal.NO_PRIVILEGE, insert::execute);
     }
 
     /** An index has the queued emails of a group in order, and the others too. One statement sees an email that moves between them. */

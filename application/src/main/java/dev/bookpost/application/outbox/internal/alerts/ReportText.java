@@ -2,7 +2,6 @@ package dev.bookpost.application.outbox.internal.alerts;
 
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.AlertText;
 import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.health.RepeatedLosses;
@@ -41,7 +40,7 @@ final class ReportText {
 
     ReportText lost(Losses losses) {
         for (Losses.Dead group : losses.dead()) {
-            String why = describe(group.reason()) + (group.reply().isEmpty() ? "" : ": " + group.reply());
+            String why = describe(group) + (group.reply().isEmpty() ? "" : ": " + group.reply());
             add(group.emails(), "is dead", "are dead", Stream.of(why));
         }
         losses.undelivered().forEach(this::undelivered);
@@ -87,11 +86,14 @@ final class ReportText {
                 Math.min(emails, MailDesk.MOST_COUNTED - 1));
     }
 
-    private static String describe(Reason reason) {
-        return switch (reason) {
+    private static String describe(Losses.Dead group) {
+        return switch (group.reason()) {
             case REFUSED -> "rejected";
             case NO_SUCH_ADDRESS, SUPPRESSED -> "no such address";
-            case ATTEMPTS -> "too many failed attempts";
+            case ATTEMPTS ->
+                group.uncertain() == group.emails()
+                        ? "an attempt ended without a reply"
+                        : "too many failed attempts" + (group.uncertain() > 0 ? ", or no reply" : "");
             case GIVEN_UP, TOO_OLD -> "still failing when retries ended";
             case LOST -> "the sender crashed on every attempt";
             case UNSENDABLE -> "could not be built";

@@ -44,7 +44,7 @@ public final class ReadBouncesUseCase {
 
     private Optional<String> read() {
         try {
-            source.read(recordBounce::record);
+            source.readDetailed(recordBounce::processDetailed);
             return Optional.empty();
         } catch (IOException e) {
             String error = requireNonNullElse(e.getMessage(), "Could not read bounces: " + e);

@@ -1,12 +1,15 @@
 package dev.bookpost.application.outbox.internal.operations;
 
+import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.time.Instant;
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param isPicked whether an operator chose each email. Ids alone do not show that, because a command's limit sets them too
  * @param subject null for any
  * @param upToSeq leaves out emails with a higher sequence number
+ * @param takesUncertain whether to include those that may have arrived. Only the console leaves them out
  */
 @NullMarked
 public record DeadBatches(
@@ -39,10 +43,24 @@ public record DeadBatches(
         @Nullable Instant enqueuedBefore,
         boolean isPicked,
         @Nullable SubjectFilter subject,
-        long upToSeq) {
+        long upToSeq,
+        boolean takesUncertain) {
     /** Selects emails by their conditions. */
     public DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore) {
-        this(filter, enqueuedBefore, false, null, Long.MAX_VALUE);
+        this(filter, enqueuedBefore, false, null, Long.MAX_VALUE, true);
+    }
+
+    /** Passes on at most {@code limit} of the emails in batches, oldest first. */
+    public void forEach(Operations operations, int limit, Consumer<List<TrackedMail>> work) {
+        forEachBatch(operations.transactions(), limit, false, batch -> {
+            if (!batch.isEmpty()) {
+                EmailQuery query = EmailQuery.of(MailDesk.Filter.ANY).among(batch.keySet());
+                work.accept(operations
+                        .search(query, new Page.Request(null, batch.size()))
+                        .items()
+                        .reversed());
+            }
+        });
     }
 
     /**
@@ -89,7 +107,8 @@ public record DeadBatches(
         long lastSeq = 0;
         while (matched < limit) {
             long after = lastSeq;
-            int size = subject != null ? Operations.BATCH : Math.min(Operations.BATCH, limit - matched);
+            int size =
+                    subject != null || !takesUncertain ? Operations.BATCH : Math.min(Operations.BATCH, limit - matched);
             List<DeadMail> batch = transactions.manage(desk -> desk.findDead(filter, after, size));
             SequencedMap<UUID, ActionResult> results = transactions.manage(desk -> judge(desk, batch, requeues));
             while (results.size() > limit - matched) {
@@ -125,6 +144,9 @@ public record DeadBatches(
             MailDesk.Filter tooLate = new MailDesk.Filter(null, null, null, enqueuedBefore);
             desk.findDead(new DeadFilter(tooLate, ids, null, null), 0, Operations.BATCH)
                     .forEach(mail -> results.remove(mail.id()));
+        }
+        if (!takesUncertain && !ids.isEmpty()) {
+            desk.problems().ifPresent(problems -> results.keySet().removeAll(problems.uncertainAmongDead(ids)));
         }
         if (subject != null) {
             results.keySet().retainAll(subject.matching(desk, ids));

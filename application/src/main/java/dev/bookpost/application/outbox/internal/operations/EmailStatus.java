@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox.internal.operations;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
+import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -11,9 +12,19 @@ import org.jspecify.annotations.Nullable;
  * An email, and what is known about it at its provider.
  *
  * @param delivery null if nothing is known, which is usual for an email that was sent over SMTP
+ * @param loss whether it is undelivered, and what has been done about that
  */
 @NullMarked
-public record EmailStatus(TrackedMail mail, @Nullable Delivery delivery) {
+public record EmailStatus(TrackedMail mail, @Nullable Delivery delivery, LossStatus loss) {
+
+    public EmailStatus(TrackedMail mail, @Nullable Delivery delivery) {
+        this(mail, delivery, LossStatus.NONE);
+    }
+
+    /** Whether it does not count as sent, although its recipient may have it. */
+    public boolean mayHaveArrived() {
+        return loss.mayHaveArrived(mail);
+    }
 
     /** Returns when the email arrived, unless it also bounced. */
     public @Nullable Instant deliveredAt() {

@@ -22,11 +22,9 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.health.Headline;
 import dev.bookpost.domain.outbox.internal.health.Impact;
-import dev.bookpost.domain.outbox.internal.health.Losses;
-import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
+import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +57,9 @@ import org.jspecify.annotations.Nullable;
 public record Operations(DeskTransactions transactions, Operator operator, Consumer<UUID> onDiscard) {
 
     static final int BATCH = 500;
-    static final int MOST_SHOWN = 20;
+
+    /** How many emails or actions a page lists, where it shows only the first few. */
+    public static final int MOST_SHOWN = 20;
 
     public Operations(DeskTransactions transactions, Operator operator) {
         this(transactions, operator, id -> {});
@@ -73,7 +73,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         DEAD,
         /** No index finds these, so they are listed only on request, and {@link #count(EmailQuery)} leaves them out. */
         EXPIRED,
-        /** The emails among {@link #undeliveredIds}, whatever their state. They too are listed only on request. */
+        /** The emails in {@link LossQueries#undelivered}, whatever their state. They too are counted only on request. */
         UNDELIVERED;
 
         /** Returns null for all states. */
@@ -208,19 +208,9 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return transactions.manage(MailDesk::delayed);
     }
 
-    /** Returns the emails that were lost in the last 24 hours. */
-    public Losses recentLosses() {
-        return transactions.manage(desk -> desk.problems()
-                .map(problems -> Losses.since(problems, desk.now().minus(Headline.PERIOD)))
-                .orElse(Losses.NONE));
-    }
-
-    /** Returns the newest emails that bounced, that their provider did not send, or whose address was suppressed. */
-    public List<UUID> undeliveredIds() {
-        return transactions.manage(desk -> desk.problems().stream()
-                .flatMap(problems -> problems.undeliveredAfter(Instant.EPOCH).stream())
-                .map(UndeliveredEmail::id)
-                .toList());
+    /** Returns the queries for emails that were lost. */
+    public LossQueries losses() {
+        return new LossQueries(transactions);
     }
 
     /** Returns how far the failure that these statistics show reaches. */
@@ -236,12 +226,14 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
                 desk -> desk.deliveries().map(DeliveryRepository::reports).orElse(List.of())));
     }
 
-    /** Adds what is known about the emails at their provider. */
+    /** Adds what is known about the emails at their provider, and about their loss. */
     public List<EmailStatus> withStatus(List<TrackedMail> mails) {
-        Map<UUID, Delivery> records =
-                deliveries(mails.stream().map(TrackedMail::id).toList());
+        List<UUID> ids = mails.stream().map(TrackedMail::id).toList();
+        Map<UUID, Delivery> records = deliveries(ids);
+        Map<UUID, LossStatus> losses = losses().statusOf(ids);
         return mails.stream()
-                .map(mail -> new EmailStatus(mail, records.get(mail.id())))
+                .map(mail ->
+                        new EmailStatus(mail, records.get(mail.id()), losses.getOrDefault(mail.id(), LossStatus.NONE)))
                 .toList();
     }
 
@@ -429,10 +421,9 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     /**
      * What a bulk action would do.
      *
-     * @param first the emails that it would start with
-     * @param skipped why it would skip some of those
+     * @param skipped why it would skip some of the emails that it starts with
      */
-    public record Plan(BulkResult result, List<TrackedMail> first, Map<UUID, ActionResult> skipped) {}
+    public record Plan(BulkResult result, Map<UUID, ActionResult> skipped) {}
 
     /** Returns the database's clock, by which emails die. */
     public Instant now() {
@@ -443,10 +434,9 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     public Plan plan(DeadBatches selection, boolean requeues) {
         Map<UUID, ActionResult> first = new LinkedHashMap<>();
         selection.forEachBatch(transactions, MOST_SHOWN, requeues, first::putAll);
-        List<TrackedMail> emails =
-                first.keySet().stream().flatMap(id -> find(id).stream()).toList();
+
         first.values().removeIf(ActionResult.DONE::equals);
-        return new Plan(selection.inBatches(transactions, Integer.MAX_VALUE, requeues, List::size), emails, first);
+        return new Plan(selection.inBatches(transactions, Integer.MAX_VALUE, requeues, List::size), first);
     }
 
     /** Limits a query to the emails that exist now, so that a discard that is confirmed later takes no newer ones. */
@@ -467,7 +457,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     public BulkResult discardQueued(EmailQuery query, boolean dryRun) {
         operator.requireMayChange();
         QueuedEmails queued = queued(query, null);
-        return dryRun ? queued.plan().result() : queued.discardAtMost(Integer.MAX_VALUE);
+        return dryRun ? queued.plan() : queued.discardAtMost(Integer.MAX_VALUE);
     }
 
     /** Discards queued emails as {@link QueuedEmails#discardConfirmed} does. */

@@ -7,7 +7,6 @@ import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +30,9 @@ import org.jspecify.annotations.Nullable;
 public record QueuedEmails(
         Operations operations, EmailQuery query, @Nullable SubjectFilter subject) {
     /** Counts what a discard would do. */
-    public Operations.Plan plan() {
+    public BulkResult plan() {
         int emails = count();
-        List<TrackedMail> first = new ArrayList<>();
-        forEachBatch(Math.min(emails, Operations.MOST_SHOWN), first::addAll);
-        return new Operations.Plan(new BulkResult(emails, emails, Map.of()), first, Map.of());
+        return new BulkResult(emails, emails, Map.of());
     }
 
     /**
@@ -76,8 +73,8 @@ public record QueuedEmails(
                 : forEachBatch(Integer.MAX_VALUE, batch -> {});
     }
 
-    /** Passes on at most {@code limit} emails, and returns how many there were. */
-    private int forEachBatch(int limit, Consumer<List<TrackedMail>> work) {
+    /** Passes on at most {@code limit} emails, newest first, and returns how many there were. */
+    public int forEachBatch(int limit, Consumer<List<TrackedMail>> work) {
         int size = subject == null ? Math.min(limit, Operations.BATCH) : Operations.BATCH;
         int matched = 0;
         for (EmailQuery part : queries()) {

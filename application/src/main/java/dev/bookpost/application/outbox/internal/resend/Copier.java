@@ -9,12 +9,15 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
+import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository.Link;
 import dev.bookpost.domain.outbox.internal.resend.StoredContents;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -29,8 +32,21 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, MailPreview preview) {
 
-    /** An email that has passed {@link #check}, and where its copy goes. */
-    record Approved(Lineage original, String recipient) {}
+    /** An email that expires within this time cannot afford to wait behind a newsletter. */
+    private static final Duration SOON = Duration.ofDays(1);
+
+    /** An email that has passed {@link #check}, where its copy goes, and about how large that is. */
+    record Approved(Lineage original, String recipient, int bytes) {}
+
+    /** What a copy is for. */
+    enum Purpose {
+        /** It takes its original's place. */
+        REPAIR,
+        /** It is one of many repairs, which must not delay new urgent emails. */
+        BULK_REPAIR,
+        /** It goes to someone else, and changes nothing about its original or that one's group. */
+        FORWARD
+    }
 
     /** Throws {@link ResendRefusedException} if the store cannot resend at all. */
     static Copier open(MailDesk desk, ServiceEmails service, MailPreview preview) {
@@ -80,30 +96,59 @@ record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, Mail
                 : service.recipientOf(email);
         ResendRefusal.NOT_MEMBERS_ADDRESS.throwIf(address != null && !address.equals(recipient));
         ResendRefusal.SUPPRESSED.throwIf(store.isSuppressed(recipient));
-        return new Approved(original, recipient);
+        return new Approved(original, recipient, email.contents().length());
     }
 
     /** Queues copies of locked emails in this order, and returns their ids. It holds the contents of one at a time. */
-    List<UUID> queue(List<Approved> emails) {
+    List<UUID> queue(List<Approved> emails, Purpose purpose) {
         Map<UUID, String> subjects =
                 desk.subjects(emails.stream().map(each -> each.original().id()).toList());
+        Instant now = store.now();
+        boolean repairs = purpose != Purpose.FORWARD;
         Map<String, String> groups = new HashMap<>();
         List<Link> links = new ArrayList<>();
         for (Approved each : emails) {
             Lineage original = each.original();
-            StoredContents contents = store.contentsOf(original.email());
-            String group =
-                    original.group() == null ? null : groups.computeIfAbsent(original.group(), this::groupOfCopies);
+            StoredContents stored = store.contentsOf(original.email());
+            Mail email = stored.asMail(original.email());
+            String group = original.group() == null || !repairs
+                    ? null
+                    : groups.computeIfAbsent(original.group(), this::groupOfCopies);
+            boolean isBulk = stored.bulk() || (purpose == Purpose.BULK_REPAIR && canWait(stored, group, now));
             UUID copyId = store.addCopy(new ResendRepository.NewCopy(
-                    original.email(), contents, each.recipient(), group, subjects.get(original.id())));
-            links.add(new Link(copyId, original.id(), original.firstId(), original.firstSeq()));
-            Mail email = contents.asMail(original.email());
+                    original.email(),
+                    new StoredContents(
+                            preview.contentsOfCopy(email, now), stored.version(), isBulk, stored.expiresAt()),
+                    each.recipient(),
+                    group,
+                    subjects.get(original.id()),
+                    repairs && original.email().state() == MailState.DEAD));
+            links.add(new Link(copyId, original.id(), repairs ? original.firstId() : copyId, original.firstSeq()));
             if (!MessageContent.isPayloadOf(email)) {
                 service.onCopied(email, original.familyIds(), copyId);
             }
         }
         store.addLinks(links);
         return links.stream().map(Link::copyId).toList();
+    }
+
+    /** If a copy with a group waited, so would that group's next email. */
+    private static boolean canWait(StoredContents contents, @Nullable String group, Instant now) {
+        return group == null
+                && (contents.expiresAt() == null || contents.expiresAt().isAfter(now.plus(SOON)));
+    }
+
+    /** Returns the copies that were made of this very email, oldest first. */
+    List<UUID> copiesOf(UUID id) {
+        return store.linksOfOriginals(List.of(id)).stream().map(Link::copyId).toList();
+    }
+
+    boolean isOpen(UUID id) {
+        return desk.losses()
+                .orElseThrow()
+                .statusOf(List.of(id))
+                .getOrDefault(id, LossStatus.NONE)
+                .isOpen();
     }
 
     /** Behind next week's survey, a copy would wait a week. The new name leaves out the old one, which can hold an address. */

@@ -2,6 +2,8 @@ package dev.bookpost.application.outbox.internal.resend;
 
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository.Link;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * An email, and where it comes from. If it is a copy, its place in a group is that of the first email, which the application enqueued.
  *
  * @param group the first email's. A copy may have been given another
- * @param links of all copies that descend from the first email, oldest first
+ * @param links those of its family, oldest first
  */
 @NullMarked
 record Lineage(
@@ -36,14 +38,6 @@ record Lineage(
         return email.id();
     }
 
-    /** Returns the copies that were made of this very email. */
-    List<UUID> copyIds() {
-        return links.stream()
-                .filter(link -> link.originalId().equals(id()))
-                .map(Link::copyId)
-                .toList();
-    }
-
     /** Returns the email that this one was copied from, if it is a copy. */
     Optional<UUID> originalId() {
         return links.stream()
@@ -52,9 +46,14 @@ record Lineage(
                 .findAny();
     }
 
-    /** Whether no copy of the first email is newer than this one, whatever its recipient. */
-    boolean isNewestOfFamily() {
-        return links.isEmpty() || links.getLast().copyId().equals(id());
+    /** Whether its family began with a copy that repairs nothing, such as a test. */
+    boolean isForwarded() {
+        return links.stream().anyMatch(link -> !link.isRepair());
+    }
+
+    /** Whether it is a copy that an operator has discarded, which leaves things as if it had never been made. */
+    boolean isDiscardedCopy() {
+        return !id().equals(firstId) && email.state() == MailState.DISCARDED && email.reason() == Reason.OPERATOR;
     }
 
     /** Returns the first email and all its copies. */
@@ -72,7 +71,7 @@ record Lineage(
         Map<UUID, List<Link>> families =
                 store.linksFrom(withFirsts).stream().collect(Collectors.groupingBy(Link::firstId));
         Map<UUID, TrackedMail> emails = new LinkedHashMap<>();
-        ResendSelection.find(desk, EmailQuery.of(MailDesk.Filter.ANY), withFirsts)
+        LossSelection.find(desk, EmailQuery.of(MailDesk.Filter.ANY), withFirsts)
                 .forEach(email -> emails.put(email.id(), email));
         Set<UUID> wanted = Set.copyOf(ids);
         return emails.values().stream()

@@ -2,12 +2,13 @@ package dev.bookpost.application.outbox.internal.resend;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.application.outbox.internal.resend.LossSelection.Selected;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
+import dev.bookpost.domain.outbox.internal.storage.Portions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +35,9 @@ final class ResendBatch {
     /** How many of a conversation's newest emails are read. Older ones are skipped, which bounds the transaction. */
     private static final int MAX_CONVERSATION = 1_000;
 
+    /** Likewise, the older ones are skipped once a conversation's copies have this size. */
+    private static final long MAX_CONVERSATION_BYTES = 2L * Portions.MAX_BYTES;
+
     private static final Comparator<Lineage> NEWEST_FIRST = Comparator.comparingLong(Lineage::firstSeq)
             .thenComparingLong(each -> each.email().seq())
             .reversed();
@@ -50,8 +54,10 @@ final class ResendBatch {
     }
 
     private final Copier copier;
+    private final LossSelection selection;
+    private final boolean takesPossibleArrivals;
 
-    /** The emails that this batch must account for: those that match the filter and have no copy. */
+    /** The emails that this batch must account for: the selected ones among those that it was given. */
     private final Set<UUID> candidates;
 
     /** For each conversation, the sequence number from which all its emails are {@link #known}. */
@@ -59,17 +65,22 @@ final class ResendBatch {
 
     private final Set<UUID> known = new HashSet<>();
 
-    /** The known emails that are undelivered and match the filter. */
-    private final Map<UUID, TrackedMail> selected = new HashMap<>();
+    /** The known emails that are selected. */
+    private Map<UUID, Selected> selected;
+
+    /** Whether conversations were left for another transaction, because this one is large enough. */
+    private boolean isFull;
 
     private final List<Copier.Approved> approved = new ArrayList<>();
     private final Map<UUID, ResendRefusal> skipped = new HashMap<>();
 
     /** Finds the conversations of these undelivered emails, without locking anything. */
-    ResendBatch(Copier copier, ResendSelection selection, List<UUID> undelivered) {
+    ResendBatch(Copier copier, LossSelection selection, boolean takesPossibleArrivals, List<UUID> undelivered) {
         this.copier = copier;
+        this.selection = selection;
+        this.takesPossibleArrivals = takesPossibleArrivals;
         candidates = selection.matching(copier.desk(), undelivered).stream()
-                .map(TrackedMail::id)
+                .map(each -> each.email().id())
                 .collect(Collectors.toSet());
         for (Lineage candidate : copier.load(candidates).reversed()) {
             readFrom.merge(Conversation.of(candidate), candidate.firstSeq(), Math::min);
@@ -79,9 +90,12 @@ final class ResendBatch {
         copier.store()
                 .linksFrom(known)
                 .forEach(link -> known.add(link.copyId())); // they may be in a group of their own
-        selection.matching(copier.desk(), known).stream()
-                .filter(email -> email.bounce() != null || email.reason() == Reason.SUPPRESSED)
-                .forEach(email -> selected.put(email.id(), email));
+        selected = selectedAmong(known);
+    }
+
+    private Map<UUID, Selected> selectedAmong(Collection<UUID> ids) {
+        return selection.matching(copier.desk(), ids).stream()
+                .collect(Collectors.toMap(each -> each.email().id(), each -> each));
     }
 
     /** Adds a conversation to the known emails, and returns how far back it was read. */
@@ -102,16 +116,26 @@ final class ResendBatch {
 
     /** Decides what would be resent, and changes nothing. */
     void plan() {
+        plan(Long.MAX_VALUE);
+    }
+
+    private void plan(long maxBytes) {
         if (selected.isEmpty()) {
             return;
         }
-        Map<Conversation, List<Lineage>> byConversation =
-                copier.load(known).stream().sorted(NEWEST_FIRST).collect(Collectors.groupingBy(Conversation::of));
+        Map<Conversation, List<Lineage>> byConversation = copier.load(known).stream()
+                .filter(each -> !each.isDiscardedCopy())
+                .sorted(NEWEST_FIRST)
+                .collect(Collectors.groupingBy(Conversation::of));
         Set<UUID> complaints = copier.store().withComplaint(selected.keySet());
         Instant now = copier.store().now();
-        readFrom.forEach((conversation, fromSeq) ->
+        readFrom.forEach((conversation, fromSeq) -> {
+            isFull = approved.stream().mapToLong(Copier.Approved::bytes).sum() > maxBytes;
+            if (!isFull) {
                 approved.addAll(choose(byConversation.getOrDefault(conversation, List.of()), fromSeq, complaints, now)
-                        .reversed()));
+                        .reversed());
+            }
+        });
     }
 
     /** Takes a conversation, and returns those of its emails that can be resent. Both are newest first. */
@@ -119,11 +143,13 @@ final class ResendBatch {
         List<Copier.Approved> chosen = new ArrayList<>();
         Set<UUID> families = new HashSet<>();
         boolean isBlocked = false;
+        long bytes = 0;
         for (Lineage each : conversation) {
             boolean standsForFamily = families.add(each.firstId());
-            boolean isSuperseded = isBlocked || !each.isNewestOfFamily() || each.firstSeq() < fromSeq;
+            boolean isSuperseded = isBlocked || each.firstSeq() < fromSeq || bytes > MAX_CONVERSATION_BYTES;
             Optional<Copier.Approved> copy = judge(each, isSuperseded, complaints.contains(each.id()));
             copy.ifPresent(chosen::add);
+            bytes += copy.map(Copier.Approved::bytes).orElse(0);
             isBlocked |=
                     standsForFamily && copy.isEmpty() && !each.email().dueAt().isAfter(now);
         }
@@ -132,10 +158,12 @@ final class ResendBatch {
 
     private Optional<Copier.Approved> judge(Lineage each, boolean isSuperseded, boolean hasComplaint) {
         boolean isCandidate = candidates.contains(each.id());
-        if (!selected.containsKey(each.id()) || !each.copyIds().isEmpty() || (isSuperseded && !isCandidate)) {
+        Selected loss = selected.get(each.id());
+        if (loss == null || (isSuperseded && !isCandidate)) {
             return Optional.empty();
         }
         try {
+            ResendRefusal.MAY_HAVE_ARRIVED.throwIf(loss.mayHaveArrived() && !takesPossibleArrivals);
             ResendRefusal.COMPLAINT.throwIf(hasComplaint);
             Copier.Approved copy = copier.check(each, null);
             ResendRefusal.SUPERSEDED.throwIf(isSuperseded); // last, because the other reasons say what to fix
@@ -149,7 +177,7 @@ final class ResendBatch {
     }
 
     /**
-     * Locks the emails and queues the copies. A second operator waits for the locks, and then finds that the emails have copies.
+     * Locks the emails and queues the copies. A second operator waits for the locks, and then finds that the emails are no longer open.
      *
      * @throws ResendRefusedException if a conversation or its contents changed meanwhile. Roll back, and try again
      */
@@ -157,14 +185,16 @@ final class ResendBatch {
         if (selected.isEmpty()) {
             return;
         }
-        Set<UUID> locked = copier.lock(List.copyOf(selected.values()));
-        selected.keySet().retainAll(locked);
+        Set<UUID> locked =
+                copier.lock(selected.values().stream().map(Selected::email).toList());
+        selected = selectedAmong(selected.keySet());
         candidates.stream()
-                .filter(id -> !locked.contains(id))
+                .filter(id -> selected.containsKey(id) && !locked.contains(id))
                 .forEach(id -> skipped.put(id, ResendRefusal.STILL_QUEUED));
-        plan();
+        selected.keySet().retainAll(locked);
+        plan(Portions.MAX_BYTES);
         if (!approved.isEmpty()) {
-            known.addAll(copier.queue(approved));
+            known.addAll(copier.queue(approved, Copier.Purpose.BULK_REPAIR));
             // No lock keeps an application from enqueueing a cancellation between the decision and the copy.
             approved.stream()
                     .map(each -> Conversation.of(each.original()))
@@ -174,9 +204,14 @@ final class ResendBatch {
         }
     }
 
-    /** Returns the originals that are copied. Later emails of the candidates' conversations are among them. */
-    List<TrackedMail> resent() {
-        return approved.stream().map(each -> each.original().email()).toList();
+    /** Counts the copies. Later emails of the candidates' conversations are among their originals. */
+    int resent() {
+        return approved.size();
+    }
+
+    /** Whether the same emails need another batch. */
+    boolean isFull() {
+        return isFull;
     }
 
     /** Returns why candidates are not copied. */

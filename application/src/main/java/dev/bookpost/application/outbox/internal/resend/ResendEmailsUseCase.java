@@ -7,20 +7,20 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.resend.LoggedAction;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
-import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the contents of finished emails, and sends them again as new emails. The console, the HTTP API, the command, the library and the
@@ -35,27 +35,10 @@ public record ResendEmailsUseCase(
     private static final int BATCH = 25;
     private static final int MAX_TRIES = 5;
 
-    /** Checking an email loads its contents. */
-    private static final int MOST_PLANNED = 200;
+    /** Checking an email loads its contents, so a confirmation checks only this many. */
+    public static final int MOST_CHECKED = 200;
 
-    /** The entries of the action log. None names an address, so that erasure need not find them. */
-    private enum Action {
-        COPIED,
-        COPIED_ELSEWHERE
-    }
-
-    /** What Resend all has done. */
-    public record Report(int queued, Map<ResendRefusal, Integer> skipped) {}
-
-    /**
-     * What Resend all would do.
-     *
-     * @param checked the newest of the emails that match, newest first
-     * @param skipped why it would skip some of those
-     */
-    public record Plan(int matched, List<TrackedMail> checked, Map<UUID, ResendRefusal> skipped) {}
-
-    private record Copied(TrackedMail original, UUID copyId) {}
+    private record Copied(TrackedMail copy, boolean hasReplacedDead) {}
 
     /** Returns it for the same operator and outbox, in a host that has no bookings. */
     public static ResendEmailsUseCase of(Operations operations, MailPreview preview) {
@@ -93,97 +76,90 @@ public record ResendEmailsUseCase(
         }
     }
 
-    /**
-     * Queues a copy of one email, and returns its id.
-     *
-     * @param address null for the email's own recipient. Another address requires the right to read contents, because it reveals them
-     */
-    public UUID sendCopy(UUID id, @Nullable EmailAddress address) {
-        return sendCopy(id, address, Integer.MAX_VALUE);
-    }
-
-    /** Like the other form, but refuses if the email has more copies than the caller has seen, so that a double click queues one. */
-    public UUID sendCopy(UUID id, @Nullable EmailAddress address, int knownCopies) {
+    /** Queues a copy of one email, and returns it as it was committed. */
+    public TrackedMail sendCopy(UUID id, CopyRequest request) {
         operator.requireMayChange();
-        Copied copied = inTransaction(copier -> {
-            boolean isLocked = copier.lock(List.of(copier.load(id).email())).contains(id);
-            Lineage original = copier.load(id);
-            boolean isElsewhere =
-                    address != null && !address.value().equals(original.email().recipient());
-            if (isElsewhere && !operator.mayReadContents()) {
-                throw new Operator.NotPermitted();
-            }
-            ResendRefusal.STILL_QUEUED.throwIf(!isLocked);
-            ResendRefusal.ALREADY_COPIED.throwIf(original.copyIds().size() > knownCopies);
-            UUID copyId = copier.queue(List.of(copier.check(original, address == null ? null : address.value())))
-                    .getFirst();
-            copier.store()
-                    .log(
-                            UUID.randomUUID(),
-                            operator.name(),
-                            (isElsewhere ? Action.COPIED_ELSEWHERE : Action.COPIED).name(),
-                            1);
-            return new Copied(original.email(), copyId);
-        });
-        afterCopying(copied.original());
-        return copied.copyId();
+        Copied copied = inTransaction(copier -> sendCopy(copier, id, request));
+        if (copied.hasReplacedDead()) {
+            onDiscard.accept(id);
+        }
+        return copied.copy();
     }
 
-    /** Counts the selected emails among these undelivered ones, and checks the newest of them. */
-    public Plan plan(ResendSelection selection, List<UUID> undelivered) {
-        List<TrackedMail> matched = inTransaction(copier -> selection.matching(copier.desk(), undelivered));
-        List<TrackedMail> checked = matched.stream().limit(MOST_PLANNED).toList();
+    private Copied sendCopy(Copier copier, UUID id, CopyRequest request) {
+        boolean isLocked = copier.lock(List.of(copier.load(id).email())).contains(id);
+        Lineage original = copier.load(id);
+        LoggedAction action = request.actionFor(original.email());
+        if (action != LoggedAction.COPIED && !operator.mayReadContents()) {
+            throw new Operator.NotPermitted();
+        }
+        ResendRefusal.STILL_QUEUED.throwIf(!isLocked);
+        ResendRefusal.ALREADY_COPIED.throwIf(copier.copiesOf(id).size() > request.knownCopies());
+        ResendRefusal.ALREADY_SETTLED.throwIf(request.wasOpen() && !copier.isOpen(id));
+        EmailAddress address = request.address();
+        Copier.Approved approved = copier.check(original, address == null ? null : address.value());
+        boolean repairs = action != LoggedAction.FORWARDED;
+        UUID copyId = copier.queue(List.of(approved), repairs ? Copier.Purpose.REPAIR : Copier.Purpose.FORWARD)
+                .getFirst();
+        copier.store().log(UUID.randomUUID(), operator.name(), action, 1);
+        return new Copied(
+                copier.desk().find(copyId).orElseThrow(),
+                repairs && original.email().state() == MailState.DEAD);
+    }
+
+    /**
+     * Returns why {@link #resendAll} would skip some of these selected emails, if it leaves out those that may have arrived.
+     *
+     * @param emails at most {@link #MOST_CHECKED}
+     */
+    public Map<UUID, ResendRefusal> check(LossSelection selection, List<TrackedMail> emails) {
+        List<UUID> oldestFirst = emails.stream()
+                .sorted(Comparator.comparingLong(TrackedMail::seq))
+                .map(TrackedMail::id)
+                .toList();
         Map<UUID, ResendRefusal> skipped = new HashMap<>();
-        for (List<UUID> ids :
-                batches(checked.reversed().stream().map(TrackedMail::id).toList())) {
+        for (List<UUID> ids : LossSelection.batches(oldestFirst, BATCH)) {
             skipped.putAll(inTransaction(copier -> {
-                ResendBatch batch = new ResendBatch(copier, selection, ids);
+                ResendBatch batch = new ResendBatch(copier, selection, false, ids);
                 batch.plan();
                 return batch.skipped();
             }));
         }
-        return new Plan(matched.size(), checked, skipped);
+        return skipped;
     }
 
     /**
-     * Queues a copy of each selected email that bounced or was skipped, and has no copy yet. It works from the oldest, in short
-     * transactions, so calling it again after a crash finishes the job.
+     * Queues a copy of each selected email. It works from the oldest, in short transactions, so calling it again after a crash
+     * finishes the job.
+     *
+     * @param takesPossibleArrivals whether to include those that may have arrived
      */
-    public Report resendAll(ResendSelection selection) {
+    public LossReport resendAll(LossSelection selection, boolean takesPossibleArrivals) {
         operator.requireMayChange();
-        UUID action = UUID.randomUUID();
-        int queued = 0;
+        UUID entry = UUID.randomUUID();
+        AtomicInteger queued = new AtomicInteger();
         Map<ResendRefusal, Integer> skipped = new EnumMap<>(ResendRefusal.class);
-        long upToSeq = selection.query().upToSeq();
-        long lastSeq = 0;
-        while (lastSeq < upToSeq) {
-            long afterSeq = lastSeq;
-            ResendRepository.Window window =
-                    inTransaction(copier -> copier.store().nextUndelivered(afterSeq, upToSeq));
-            for (List<UUID> ids : batches(window.ids())) {
-                ResendBatch batch = resendBatch(selection, ids, action);
-                batch.resent().forEach(this::afterCopying);
-                queued += batch.resent().size();
-                batch.skipped().values().forEach(why -> skipped.merge(why, 1, Integer::sum));
-            }
-            lastSeq = window.lastSeq();
-        }
-        return new Report(queued, skipped);
+        selection.forEachOldestFirst(transactions, BATCH, ids -> {
+            Map<UUID, ResendRefusal> refused = new HashMap<>();
+            ResendBatch batch;
+            do {
+                batch = runBatch(copier -> new ResendBatch(copier, selection, takesPossibleArrivals, ids), entry);
+                queued.addAndGet(batch.resent());
+                refused.putAll(batch.skipped());
+            } while (batch.isFull());
+            refused.values().forEach(why -> skipped.merge(why, 1, Integer::sum));
+        });
+        return new LossReport(queued.get(), skipped);
     }
 
-    private ResendBatch resendBatch(ResendSelection selection, List<UUID> ids, UUID action) {
+    private ResendBatch runBatch(Function<Copier, ResendBatch> newBatch, UUID entry) {
         for (int tries = 1; ; tries++) {
             try {
                 return inTransaction(copier -> {
-                    ResendBatch batch = new ResendBatch(copier, selection, ids);
+                    ResendBatch batch = newBatch.apply(copier);
                     batch.run();
-                    if (!batch.resent().isEmpty()) {
-                        copier.store()
-                                .log(
-                                        action,
-                                        operator.name(),
-                                        Action.COPIED.name(),
-                                        batch.resent().size());
+                    if (batch.resent() > 0) {
+                        copier.store().log(entry, operator.name(), LoggedAction.COPIED, batch.resent());
                     }
                     return batch;
                 });
@@ -193,18 +169,6 @@ public record ResendEmailsUseCase(
                 }
             }
         }
-    }
-
-    private void afterCopying(TrackedMail original) {
-        if (original.state() == MailState.DEAD) {
-            onDiscard.accept(original.id());
-        }
-    }
-
-    private static List<List<UUID>> batches(List<UUID> ids) {
-        return IntStream.iterate(0, start -> start < ids.size(), start -> start + BATCH)
-                .mapToObj(start -> ids.subList(start, Math.min(start + BATCH, ids.size())))
-                .toList();
     }
 
     private <R> R inTransaction(Function<Copier, R> work) {

@@ -33,17 +33,19 @@ public record ResendInfo(
     /**
      * The emails that the page links to.
      *
+     * @param isForwarded whether it is a copy for someone else, which repairs nothing
      * @param copies the newest few that are not erased, newest first
      * @param later the newest email that follows it in its group
      * @param blocksRequeue whether that is why this dead email cannot be requeued
      */
     public record Related(
             @Nullable UUID originalId,
+            boolean isForwarded,
             int copyCount,
             List<TrackedMail> copies,
             @Nullable TrackedMail later,
             boolean blocksRequeue) {
-        static final Related NONE = new Related(null, 0, List.of(), null, false);
+        static final Related NONE = new Related(null, false, 0, List.of(), null, false);
     }
 
     private static final int MOST_READ = 20;
@@ -62,7 +64,9 @@ public record ResendInfo(
             return withoutContents(e.reason(), related);
         }
         ResendRefusal refusal = refusalOf(copier, lineage);
+        // A copy of a test could reach the original's recipient without repairing her loss.
         boolean takesAddress = operator.mayReadContents()
+                && !lineage.isForwarded()
                 && MessageContent.isPayloadOf(email)
                 && (refusal == null || refusal == ResendRefusal.SUPPRESSED);
         return new ResendInfo(null, !operator.mayReadContentsOf(email), refusal, takesAddress, related);
@@ -85,12 +89,12 @@ public record ResendInfo(
                         .findDead(new MailDesk.DeadFilter(MailDesk.Filter.ANY, List.of(email.id()), null, null), 0, 1)
                         .stream()
                         .anyMatch(dead -> dead.objection().equals(Optional.of(MailDesk.Objection.SUPERSEDED)));
-        List<UUID> copyIds =
-                lineage.copyIds().reversed().stream().limit(MOST_READ).toList();
+        List<UUID> copyIds = copier.copiesOf(email.id());
         return new Related(
                 lineage.originalId().orElse(null),
-                lineage.copyIds().size(),
-                copier.load(copyIds).stream()
+                lineage.isForwarded(),
+                copyIds.size(),
+                copier.load(copyIds.reversed().stream().limit(MOST_READ).toList()).stream()
                         .map(Lineage::email)
                         .filter(copy -> !copy.recipient().isEmpty())
                         .toList(),

@@ -3,14 +3,20 @@ package dev.bookpost.application.outbox.internal.resend;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.MailDesk;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Opens the transactions in which emails are resent. */
 @NullMarked
-public interface ResendTransactions {
+public interface ResendTransactions extends DeskTransactions {
 
     /** Commits when the work returns, and rolls back when it throws. The work may run again after a deadlock. */
     <R> R resending(BiFunction<MailDesk, ServiceEmails, R> work);
+
+    @Override
+    default <R> R manage(Function<MailDesk, R> work) {
+        return resending((desk, service) -> work.apply(desk));
+    }
 
     /** Returns those of a host that has no bookings. */
     static ResendTransactions of(DeskTransactions desks) {

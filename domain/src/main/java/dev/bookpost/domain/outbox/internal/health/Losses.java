@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -53,9 +55,10 @@ public record Losses(
     /**
      * The emails that died for one reason.
      *
+     * @param uncertain how many of them had an attempt without a reply
      * @param reply the commonest, without addresses; empty if none is stored
      */
-    public record Dead(Reason reason, int emails, String reply) {}
+    public record Dead(Reason reason, int emails, int uncertain, String reply) {}
 
     /** Reads the losses from this time until now, with those that no report would count yet, or any more. */
     public static Losses since(ProblemRepository problems, Instant time) {
@@ -74,6 +77,7 @@ public record Losses(
     /** Reads the losses after one time, up to and including another. */
     public static Losses between(ProblemRepository problems, Instant after, Instant upTo) {
         LostEmails lost = LostEmails.after(problems, after).upTo(upTo);
+        Set<UUID> uncertain = lost.uncertainDeaths(problems);
         return new Losses(
                 lost.deaths().stream()
                         .collect(Collectors.groupingBy(
@@ -83,6 +87,9 @@ public record Losses(
                         .map(alike -> new Dead(
                                 alike.getKey(),
                                 alike.getValue().size(),
+                                (int) alike.getValue().stream()
+                                        .filter(uncertain::contains)
+                                        .count(),
                                 CommonReplies.commonest(alike.getValue(), problems::logsOf)))
                         .sorted(Comparator.comparingInt(group -> -group.emails()))
                         .toList(),

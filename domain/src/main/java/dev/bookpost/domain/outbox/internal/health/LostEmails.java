@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -26,7 +27,18 @@ public record LostEmails(
         List<UndeliveredEmail> undelivered) {
     /** Reads the losses that were recorded after this time. */
     public static LostEmails after(ProblemRepository problems, Instant time) {
-        List<Death> deaths = problems.deadAfter(time);
+        return of(
+                problems,
+                problems.deadAfter(time),
+                problems.expiredAfter(time),
+                problems.undeliveredAfter(time).emails());
+    }
+
+    static LostEmails of(
+            ProblemRepository problems,
+            List<Death> deaths,
+            List<Instant> expiries,
+            List<UndeliveredEmail> undelivered) {
         List<UUID> ids = Stream.concat(
                         deaths.stream()
                                 .filter(death -> death.reason() == Reason.NO_SUCH_ADDRESS)
@@ -34,7 +46,7 @@ public record LostEmails(
                         UnknownDomains.among(deaths, problems).stream())
                 .toList();
         Map<UUID, String> addresses = ids.isEmpty() ? Map.of() : problems.recipientsOfDead(ids);
-        return new LostEmails(deaths, addresses, problems.expiredAfter(time), problems.undeliveredAfter(time));
+        return new LostEmails(deaths, addresses, expiries, undelivered);
     }
 
     /** Leaves out the losses that were recorded after this time. */
@@ -44,6 +56,13 @@ public record LostEmails(
                 unknownAddresses,
                 expiries.stream().filter(at -> !at.isAfter(time)).toList(),
                 undelivered.stream().filter(email -> !email.at().isAfter(time)).toList());
+    }
+
+    /** Returns the dead emails that may have arrived. */
+    Set<UUID> uncertainDeaths(ProblemRepository problems) {
+        return deaths.isEmpty()
+                ? Set.of()
+                : problems.uncertainAmongDead(deaths.stream().map(Death::id).toList());
     }
 
     /** Returns the losses that concern only their own mailbox. */

@@ -35,6 +35,10 @@ public record MailboxLoss(UUID id, String mailbox, boolean wasSkipped, Instant f
      * For example, ten bounces are routine among a thousand emails, but not among fifteen.
      */
     public static boolean areWidespread(Collection<MailboxLoss> losses, ProblemRepository problems) {
+        return areWidespread(losses, SEVERAL, problems);
+    }
+
+    static boolean areWidespread(Collection<MailboxLoss> losses, int fewest, ProblemRepository problems) {
         List<Instant> times = losses.stream()
                 .collect(Collectors.toMap(
                         MailboxLoss::mailbox,
@@ -44,11 +48,12 @@ public record MailboxLoss(UUID id, String mailbox, boolean wasSkipped, Instant f
                 .stream()
                 .sorted()
                 .toList();
-        return outnumberDeliveries(times, Duration.ofHours(1), problems)
-                || outnumberDeliveries(times, Duration.ofDays(1), problems);
+        return outnumberDeliveries(times, Duration.ofHours(1), fewest, problems)
+                || outnumberDeliveries(times, Duration.ofDays(1), fewest, problems);
     }
 
-    private static boolean outnumberDeliveries(List<Instant> times, Duration period, ProblemRepository problems) {
+    private static boolean outnumberDeliveries(
+            List<Instant> times, Duration period, int fewest, ProblemRepository problems) {
         int most = 0;
         Instant end = Instant.EPOCH;
         int first = 0;
@@ -62,11 +67,12 @@ public record MailboxLoss(UUID id, String mailbox, boolean wasSkipped, Instant f
             }
         }
         int latest = times.size() - first;
-        return outnumberDeliveries(most, end, period, problems)
-                || (latest < most && outnumberDeliveries(latest, times.getLast(), period, problems));
+        return outnumberDeliveries(most, end, period, fewest, problems)
+                || (latest < most && outnumberDeliveries(latest, times.getLast(), period, fewest, problems));
     }
 
-    private static boolean outnumberDeliveries(int losses, Instant end, Duration period, ProblemRepository problems) {
-        return losses >= SEVERAL && problems.countDelivered(end.minus(period), end.plus(LOOK_AHEAD), losses) < losses;
+    private static boolean outnumberDeliveries(
+            int losses, Instant end, Duration period, int fewest, ProblemRepository problems) {
+        return losses >= fewest && problems.countDelivered(end.minus(period), end.plus(LOOK_AHEAD), losses) < losses;
     }
 }

@@ -2,6 +2,7 @@ package dev.bookpost.domain.outbox.internal.health;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.internal.replies.BounceCause;
 import java.time.Instant;
@@ -21,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 public record UndeliveredEmail(
         UUID id,
         String recipient,
-        LossType type,
+        LossCause cause,
         String detail,
         boolean isMailboxProblem,
         Instant finishedAt,
         Instant at) {
+
     /** How the email was lost. */
     public enum LossType {
         BOUNCED,
@@ -33,27 +35,30 @@ public record UndeliveredEmail(
         SUPPRESSED
     }
 
-    /** Classifies a stored bounce. It can arrive before its email is settled, and outlive the email's history. */
+    /** Classifies a stored bounce, which can arrive before its email has finished. */
     public static UndeliveredEmail bounced(
             UUID id,
-            @Nullable String recipient,
-            BounceType type,
-            @Nullable String status,
+            String recipient,
+            Bounce bounce,
+            boolean isAtForward,
             @Nullable String providerFailure,
-            @Nullable Instant finishedAt,
-            Instant at) {
-        String code = requireNonNullElse(status, "");
+            @Nullable Instant finishedAt) {
+        String code = requireNonNullElse(bounce.status(), "");
         return new UndeliveredEmail(
                 id,
-                requireNonNullElse(recipient, ""),
-                providerFailure == null ? LossType.BOUNCED : LossType.NOT_SENT,
+                recipient,
+                LossCause.of(bounce, isAtForward, providerFailure != null),
                 requireNonNullElse(providerFailure, code),
-                type == BounceType.HARD || (providerFailure == null && BounceCause.isMailboxProblem(code)),
-                requireNonNullElse(finishedAt, at),
-                at);
+                bounce.type() == BounceType.HARD || (providerFailure == null && BounceCause.isMailboxProblem(code)),
+                requireNonNullElse(finishedAt, bounce.at()),
+                bounce.at());
     }
 
     public static UndeliveredEmail suppressed(UUID id, String recipient, Instant at) {
-        return new UndeliveredEmail(id, recipient, LossType.SUPPRESSED, "", true, at, at);
+        return new UndeliveredEmail(id, recipient, LossCause.SUPPRESSED, "", true, at, at);
+    }
+
+    public LossType type() {
+        return cause.type();
     }
 }

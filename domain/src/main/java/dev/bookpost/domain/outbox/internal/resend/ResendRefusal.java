@@ -10,6 +10,8 @@ public enum ResendRefusal {
     STILL_QUEUED,
     /** It has got a copy since the caller last looked, as after a double click. */
     ALREADY_COPIED,
+    /** It was open when the operator looked, but has been resent, dismissed or erased since. */
+    ALREADY_SETTLED,
     /** Its recipient has been erased. */
     ERASED,
     WITHDRAWN_OR_DISCARDED,
@@ -25,6 +27,10 @@ public enum ResendRefusal {
     KEY_MISSING,
     /** The database user may not use the tables of kept contents and copies. */
     NO_PRIVILEGE,
+    /** The database user may not change the queue or the history, or write to the action log. */
+    NO_PRIVILEGE_ON_EMAILS,
+    /** Its recipient may have it already. This stops only Resend all, unless the operator includes such emails. */
+    MAY_HAVE_ARRIVED,
     /** Its recipient reported it as spam. This stops only Resend all. */
     COMPLAINT,
     /** It would follow a later email of its group, or repeat another copy. This stops only Resend all. */

@@ -20,26 +20,33 @@ import org.jspecify.annotations.Nullable;
 public interface ResendRepository {
 
     /**
-     * Records that one email is a copy of another.
+     * Records that one email is a copy of another. A family consists of a first email and the copies that repair it, or repair each
+     * other. A copy that repairs nothing, such as a test, is the first of a family of its own.
      *
-     * @param firstId the email that the application enqueued. For a copy of a copy, that is not the original
+     * @param firstId the first email of the copy's family
+     * @param firstSeq the sequence number of the email that the application enqueued
      */
-    record Link(UUID copyId, UUID originalId, UUID firstId, long firstSeq) {}
+    record Link(UUID copyId, UUID originalId, UUID firstId, long firstSeq) {
+
+        /** Whether the copy takes its original's place. */
+        public boolean isRepair() {
+            return !copyId.equals(firstId);
+        }
+    }
 
     /**
      * A copy that is to be queued.
      *
      * @param keptSubject as in {@link MailDesk#subjects}
+     * @param discardsOriginal whether it replaces a dead email
      */
     record NewCopy(
             TrackedMail original,
             StoredContents contents,
             String recipient,
             @Nullable String group,
-            @Nullable String keptSubject) {}
-
-    /** The undelivered emails in a range of sequence numbers, oldest first, and the end of that range. */
-    record Window(List<UUID> ids, long lastSeq) {}
+            @Nullable String keptSubject,
+            boolean discardsOriginal) {}
 
     /**
      * What one call of {@link #shorten} has done.
@@ -80,11 +87,11 @@ public interface ResendRepository {
     /** Returns the links of those of these emails that are copies. */
     List<Link> linksOfCopies(Collection<UUID> ids);
 
-    /** Returns the links of all copies that descend from these emails, oldest first. */
+    /** Returns the links of the families that start with these emails, oldest first. */
     List<Link> linksFrom(Collection<UUID> firstIds);
 
-    /** Reads a limited number of the emails after one sequence number, and finds those that bounced or were skipped. */
-    Window nextUndelivered(long afterSeq, long upToSeq);
+    /** Returns the links of the copies that were made of these very emails, oldest first. */
+    List<Link> linksOfOriginals(Collection<UUID> ids);
 
     /** Returns the newest emails of a group from this sequence number on, newest first. A null recipient means any. */
     List<UUID> newestInGroup(String group, @Nullable String recipient, long fromSeq, int limit);
@@ -100,11 +107,11 @@ public interface ResendRepository {
     /** Locks those of the emails that are dead or finished, and returns their ids. It waits for other transactions. */
     Set<UUID> lock(Collection<UUID> ids);
 
-    /** Queues a copy of a locked email, and returns its id. A dead original is discarded. */
+    /** Queues a copy of a locked email, and returns its id. */
     UUID addCopy(NewCopy copy);
 
     void addLinks(List<Link> links);
 
     /** Adds to the action log. Calls with the same id share one entry. */
-    void log(UUID action, String operator, String kind, int emails);
+    void log(UUID entry, String operator, LoggedAction action, int emails);
 }

@@ -1,0 +1,127 @@
+package dev.bookpost.persistence.outbox.internal.resend;
+
+import static dev.bookpost.persistence.outbox.internal.resend.ResendTables.tableOf;
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.domain.outbox.Bounce;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.resend.LossStatus;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the {@link LossStatus} of emails by their ids, with one statement that looks up a few rows for each. */
+@NullMarked
+final class LossStatusQuery {
+
+    /** The states in which a bounce makes an email undelivered. One that has died or was withdrawn since is dealt with as that. */
+    private static final Set<MailState> CAN_BE_UNDELIVERED =
+            EnumSet.of(MailState.PENDING, MailState.SENDING, MailState.PUBLISHED, MailState.SENT);
+
+    private final DSLContext db;
+    private final ResendTables.Emails emails;
+    private final ResendTables.Outcomes outcomes;
+    private final ResendTables.Bounces bounces;
+    private final ResendTables.Links links;
+    private final Field<String> providerFailure;
+    private final Field<Instant> repairedUntil;
+    private final Field<UUID> ownLink;
+    private final boolean hasLinks;
+
+    /** Takes whether there are any links that this database user may read. */
+    LossStatusQuery(DSLContext db, ResendTables tables, boolean hasLinks) {
+        this.db = db;
+        this.hasLinks = hasLinks;
+        emails = tables.emails();
+        outcomes = tables.outcomes();
+        bounces = tables.bounces();
+        links = tables.links();
+        providerFailure = outcomes.providerFailure().as("provider_failure");
+        repairedUntil = (hasLinks ? endOfRepairs() : DSL.inline(null, outcomes.endedAt())).as("repaired_until");
+        ownLink = (hasLinks ? links.copyId() : DSL.inline(null, links.copyId())).as("own_link");
+    }
+
+    /** Looks at the later copies in the email's family. The outer query has joined the email's own link, if it is a copy. */
+    private Field<Instant> endOfRepairs() {
+        Table<?> later = tableOf(links.copyId()).as("later");
+        Field<Instant> discardedAt = DSL.field(DSL.select(outcomes.endedAt())
+                .from(tableOf(emails.id()))
+                .where(
+                        emails.id().eq(later.field(links.copyId())),
+                        outcomes.state().eq(MailState.DISCARDED.name()),
+                        outcomes.reason().eq(Reason.OPERATOR.name())));
+        return DSL.field(DSL.select(
+                        DSL.max(DSL.coalesce(discardedAt, DSL.val(LossStatus.STILL_REPAIRED, outcomes.endedAt()))))
+                .from(later)
+                .where(DSL.coalesce(links.firstId(), emails.id()).eq(later.field(links.firstId())))
+                .and(links.copyId().isNull().or(links.copiedAt().lt(later.field(links.copiedAt())))));
+    }
+
+    Map<UUID, LossStatus> run(Collection<UUID> ids) {
+        Table<?> joined = tableOf(emails.id())
+                .leftJoin(tableOf(bounces.emailId()))
+                .on(bounces.emailId().eq(emails.id()), bounces.type().ne(BounceType.COMPLAINT.name()));
+        Map<UUID, LossStatus> statuses = new HashMap<>();
+        db.select(emails.id(), emails.recipient(), outcomes.state(), outcomes.reason(), outcomes.endedAt())
+                .select(outcomes.dismissedAt(), providerFailure, repairedUntil, ownLink)
+                .select(bounces.type(), bounces.status(), bounces.receivedAt(), bounces.atForward())
+                .from(
+                        hasLinks
+                                ? joined.leftJoin(tableOf(links.copyId()))
+                                        .on(links.copyId().eq(emails.id()))
+                                : joined)
+                .where(emails.id().in(ids))
+                .fetchGroups(emails.id())
+                .forEach((id, rows) -> statuses.put(id, toStatus(rows)));
+        return statuses;
+    }
+
+    /** Takes an email's row, once for each of its bounces. */
+    private LossStatus toStatus(List<Record> rows) {
+        Record email = rows.getFirst();
+        return new LossStatus(
+                lossOf(rows), email.get(outcomes.dismissedAt()), email.get(repairedUntil), email.get(ownLink) != null);
+    }
+
+    /** If an email has a soft and a hard bounce, the hard one gives the cause, and the earlier one the time. */
+    private @Nullable UndeliveredEmail lossOf(List<Record> rows) {
+        Record worst = rows.stream()
+                .filter(row -> BounceType.HARD.name().equals(row.get(bounces.type())))
+                .findAny()
+                .orElse(rows.getFirst());
+        UUID id = worst.get(emails.id());
+        String recipient = worst.get(emails.recipient());
+        MailState state = MailState.valueOf(worst.get(outcomes.state()));
+        boolean wasSkipped = Reason.SUPPRESSED.name().equals(worst.get(outcomes.reason()));
+        if (recipient.isEmpty() || !(wasSkipped || CAN_BE_UNDELIVERED.contains(state))) {
+            return null;
+        }
+        Instant finishedAt = wasSkipped || state == MailState.SENT ? worst.get(outcomes.endedAt()) : null;
+        if (worst.get(bounces.type()) == null) {
+            return wasSkipped ? UndeliveredEmail.suppressed(id, recipient, requireNonNull(finishedAt)) : null;
+        }
+        Bounce bounce = new Bounce(
+                BounceType.valueOf(worst.get(bounces.type())),
+                worst.get(bounces.status()),
+                Collections.min(
+                        rows.stream().map(row -> row.get(bounces.receivedAt())).toList()));
+        return UndeliveredEmail.bounced(
+                id, recipient, bounce, worst.get(bounces.atForward()), worst.get(providerFailure), finishedAt);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.bookpost.application.outbox.internal.resend;
+
+import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.internal.resend.LoggedAction;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Records that undelivered emails need no repair. They keep their state and contents, and can still be copied one by one, but no bulk
+ * action takes them again.
+ */
+@NullMarked
+public record DismissEmailsUseCase(DeskTransactions transactions, Operator operator) {
+
+    /** Keeps the action's transactions short. */
+    private static final int BATCH = 100;
+
+    /** Dismisses one email, or throws {@link ResendRefusedException}. */
+    public void dismiss(UUID id) {
+        EmailQuery query = EmailQuery.of(MailDesk.Filter.ANY).among(List.of(id));
+        LossReport report =
+                dismissAll(new LossSelection(query, null, LossFilter.ANY, transactions.manage(MailDesk::now)));
+        ResendRefusal.ALREADY_SETTLED.throwIf(report.found() == 0);
+        ResendRefusal.STILL_QUEUED.throwIf(report.done() == 0);
+    }
+
+    /** Works in short transactions, so calling it again after a crash finishes the job. */
+    public LossReport dismissAll(LossSelection selection) {
+        operator.requireMayChange();
+        UUID entry = UUID.randomUUID();
+        List<LossReport> batches = new ArrayList<>();
+        selection.forEachOldestFirst(
+                transactions,
+                BATCH,
+                ids -> batches.add(transactions.manage(desk -> dismiss(desk, selection, ids, entry))));
+        int done = batches.stream().mapToInt(LossReport::done).sum();
+        return reportOf(done, batches.stream().mapToInt(LossReport::found).sum());
+    }
+
+    /** The locks make an operator who is resending the same emails either wait, or finish first. */
+    private LossReport dismiss(MailDesk desk, LossSelection selection, List<UUID> ids, UUID entry) {
+        ResendRepository store = desk.resends().orElseThrow();
+        Set<UUID> locked = store.lock(ids);
+        List<LossSelection.Selected> open = selection.matching(desk, ids);
+        List<UUID> finished = open.stream()
+                .map(each -> each.email().id())
+                .filter(locked::contains)
+                .toList();
+        if (!finished.isEmpty()) {
+            desk.losses().orElseThrow().dismiss(finished);
+            store.log(entry, operator.name(), LoggedAction.DISMISSED, finished.size());
+        }
+        return reportOf(finished.size(), open.size());
+    }
+
+    /** A bounce can arrive before its email has finished. */
+    private static LossReport reportOf(int dismissed, int found) {
+        return new LossReport(
+                dismissed, found == dismissed ? Map.of() : Map.of(ResendRefusal.STILL_QUEUED, found - dismissed));
+    }
+}

@@ -1,0 +1,38 @@
+package dev.bookpost.application.outbox.internal.resend;
+
+import dev.bookpost.domain.outbox.internal.health.LossCause;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses among the open losses by how and when they were lost.
+ *
+ * @param cause null for any
+ * @param type null for any
+ * @param after the epoch for any time
+ */
+@NullMarked
+public record LossFilter(@Nullable LossCause cause, UndeliveredEmail.@Nullable LossType type, Instant after) {
+
+    public static final LossFilter ANY = new LossFilter(null, null, Instant.EPOCH);
+
+    /** Whether the loss meets every condition. */
+    public boolean matches(UndeliveredEmail loss) {
+        return (cause == null || cause.equals(loss.cause()))
+                && (type == null || type == loss.type())
+                && loss.at().isAfter(after);
+    }
+
+    /** Returns the ids of the matching losses in the list. */
+    public List<UUID> idsIn(UndeliveredList list) {
+        return list.emails().stream()
+                .filter(this::matches)
+                .map(UndeliveredEmail::id)
+                .toList();
+    }
+}

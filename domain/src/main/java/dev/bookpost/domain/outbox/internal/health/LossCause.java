@@ -1,0 +1,70 @@
+package dev.bookpost.domain.outbox.internal.health;
+
+import dev.bookpost.domain.outbox.Bounce;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail.LossType;
+import dev.bookpost.domain.outbox.internal.replies.BounceDiagnosis;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Why an email is undelivered. Emails with the same cause usually need the same fix, so the console groups them by it.
+ *
+ * @param key the name of one of the constants, or else the status code of a soft bounce, such as {@code 5.2.2}
+ */
+@NullMarked
+public record LossCause(String key) {
+
+    /** The address does not exist. */
+    public static final LossCause HARD = new LossCause("HARD");
+
+    /** A bounce that has no status code. */
+    public static final LossCause SOFT = new LossCause("SOFT");
+
+    /** The address forwards to one that failed. It may also have a mailbox of its own, or forward to others. */
+    public static final LossCause FORWARD = new LossCause("FORWARD");
+
+    /** The provider did not send it, because the address is on the provider's own suppression list. */
+    public static final LossCause LISTED = new LossCause("LISTED");
+
+    /** The provider did not send it, for any other reason. */
+    public static final LossCause NOT_SENT = new LossCause("NOT_SENT");
+
+    /** It was skipped, because its address is suppressed. */
+    public static final LossCause SUPPRESSED = new LossCause("SUPPRESSED");
+
+    private static final Set<LossCause> NAMED = Set.of(HARD, SOFT, FORWARD, LISTED, NOT_SENT, SUPPRESSED);
+
+    static LossCause of(Bounce bounce, boolean isAtForward, boolean wasNotSent) {
+        if (bounce.type() == BounceType.HARD) {
+            return wasNotSent ? LISTED : HARD;
+        }
+        if (wasNotSent) {
+            return NOT_SENT;
+        }
+        return isAtForward
+                ? FORWARD
+                : parse(String.valueOf(bounce.status()))
+                        .filter(LossCause::isStatus)
+                        .orElse(SOFT);
+    }
+
+    /** Returns nothing unless the text is the key of a cause. */
+    public static Optional<LossCause> parse(String key) {
+        return Optional.of(new LossCause(key))
+                .filter(cause -> !cause.isStatus() || key.equals(BounceDiagnosis.status(key)));
+    }
+
+    /** Whether the key is a status code. */
+    public boolean isStatus() {
+        return !NAMED.contains(this);
+    }
+
+    LossType type() {
+        if (equals(SUPPRESSED)) {
+            return LossType.SUPPRESSED;
+        }
+        return equals(LISTED) || equals(NOT_SENT) ? LossType.NOT_SENT : LossType.BOUNCED;
+    }
+}

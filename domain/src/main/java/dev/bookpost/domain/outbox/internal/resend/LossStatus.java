@@ -1,0 +1,58 @@
+package dev.bookpost.domain.outbox.internal.resend;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.health.LossCause;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether an email is undelivered, and what has been done about that.
+ *
+ * <p>Suppose that Ann's receipt bounces. It is now an open loss. An operator queues a copy for her, which repairs it at once. If that
+ * copy bounces, is skipped or dies, the copy is the loss. If an operator discards the copy, the receipt is open again.
+ *
+ * @param loss null unless the email bounced or was skipped. A dead, erased or otherwise discarded email has none
+ * @param repairedUntil null if no later copy repairs it, and {@link #STILL_REPAIRED} if one does. If all were discarded, this is when
+ *     the last one was
+ */
+@NullMarked
+public record LossStatus(
+        @Nullable UndeliveredEmail loss,
+        @Nullable Instant dismissedAt,
+        @Nullable Instant repairedUntil,
+        boolean isCopy) {
+
+    /** That of an email about which nothing is known. */
+    public static final LossStatus NONE = new LossStatus(null, null, null, false);
+
+    public static final Instant STILL_REPAIRED = Instant.parse("9999-01-01T00:00:00Z");
+
+    /** Whether it is undelivered, and neither repaired nor dismissed. Every count, list, report and action uses this rule. */
+    public boolean isOpen() {
+        return loss != null && dismissedAt == null && !isRepaired();
+    }
+
+    /** Whether it is open, and already was at that time. */
+    public boolean isOpenSince(Instant time) {
+        return isOpen()
+                && !requireNonNull(loss).at().isAfter(time)
+                && (repairedUntil == null || !repairedUntil.isAfter(time));
+    }
+
+    /** Whether a later copy has taken its place. */
+    public boolean isRepaired() {
+        return STILL_REPAIRED.equals(repairedUntil);
+    }
+
+    /** Whether the email with this status does not count as sent, although its recipient may have it. */
+    public boolean mayHaveArrived(TrackedMail email) {
+        boolean countsAsSent = email.state() == MailState.SENT && !email.bounced();
+        return (email.uncertain() && !countsAsSent)
+                || (loss != null && loss.cause().equals(LossCause.FORWARD));
+    }
+}

@@ -1,0 +1,244 @@
+package dev.bookpost.tests.resend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.application.outbox.internal.resend.CopyRequest;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.outbox.EmailFilter;
+import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.operations.ConsoleClient;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An action on many dead or undelivered emails takes only what the operator saw, and delays nothing urgent, on every database. */
+abstract class BulkRepairContract extends OpenLossContract {
+
+    private static final Pattern DATE = Pattern.compile("(?m)^Date: (.*)\r\n");
+
+    private UUID losesItsReply(OutgoingEmail email) {
+        gateway.answerWith(mail -> new SendOutcome.Rejected(new Reply(0, "No reply"), null, false, true));
+        UUID id = send(email);
+        gateway.answerWith(mail -> new SendOutcome.Delivered(new Reply(250, "250 OK"), false));
+        return id;
+    }
+
+    @Test
+    void dead_emails_that_may_have_arrived_are_resent_only_if_the_box_is_ticked() {
+        outbox = builder().holdUncertain("invoice").build();
+        UUID invoice = losesItsReply(welcome(ANN).kind("invoice").subject("invoice"));
+        die(commit(welcome(BOB).subject("refused")));
+        for (String page : List.of(overview(), console.page("/mails?state=DEAD"), console.page("/mails/" + invoice))) {
+            assertThat(page)
+                    .contains("An attempt ended without a reply", "ay have arrived")
+                    .doesNotContain("Too many failed");
+        }
+        assertThat(console.page("/export?state=DEAD")).containsOnlyOnce("may have arrived");
+
+        String question = losses.ask("do=requeue-all");
+        assertThat(question)
+                .contains("Resend 2 emails?", "1 will be sent now", "1 may have arrived")
+                .doesNotContain("checked");
+        assertThat(losses.confirm(question, ""))
+                .contains("1 email was requeued")
+                .doesNotContain("left alone");
+        assertThat(deliver()).containsExactly("refused");
+
+        losses.confirm(losses.ask("do=requeue&id=" + invoice), "arrived=true");
+        assertThat(deliver()).containsExactly("invoice");
+    }
+
+    @Test
+    void the_released_method_still_requeues_emails_that_may_have_arrived() {
+        outbox = builder().holdUncertain("invoice").build();
+        losesItsReply(welcome(ANN).kind("invoice"));
+
+        assertThat(outbox.requeueAll(EmailFilter.all(), null, false).done()).isOne();
+    }
+
+    @Test
+    void an_email_that_bounced_only_at_a_forwarding_address_is_resent_only_if_the_box_is_ticked() throws IOException {
+        UUID id = send(welcome(ANN).subject("forwarded"));
+        outbox.readBounce(new ByteArrayInputStream(
+                """
+                From: MAILER-DAEMON@mail.example
+                Content-Type: multipart/report; report-type=delivery-status; boundary=b
+
+                --b
+                Content-Type: message/delivery-status
+
+                Original-Recipient: rfc822;ann@mail.example
+                Final-Recipient: rfc822;ann@old-job.example
+                Action: failed
+                Status: 5.1.1
+
+                --b
+                Content-Type: text/rfc822-headers
+
+                X-Bookpost-Id: %s
+
+                --b--
+                """.formatted(new TrackingCode(id, gateway.given().getFirst().trackingId()).text())
+                        .getBytes(StandardCharsets.UTF_8)));
+        bounced(welcome(BOB).subject("bounced"));
+        assertThat(console.page("/mails?state=UNDELIVERED")).containsOnlyOnce("May have arrived");
+        assertThat(console.page("/export?state=UNDELIVERED")).contains("\"SOFT 5.1.1; may have arrived\"");
+
+        assertThat(losses.run("do=resend-all"))
+                .contains("1 copy was queued", "1 was skipped: The email may have arrived");
+        assertThat(deliver()).containsExactly("bounced");
+
+        losses.confirm(losses.ask("do=resend-all"), "arrived=true");
+        assertThat(deliver()).containsExactly("forwarded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"resend-all", "dismiss-all"})
+    void an_email_that_became_open_after_the_confirmation_was_shown_is_left(String action) {
+        UUID bouncesLate = send(welcome(ANN));
+        UUID reopened = bounced(welcome(ANN));
+        bounced(welcome(BOB));
+        UUID copy = outbox.resend(reopened).id();
+        String question = losses.ask("do=" + action);
+
+        bounce(bouncesLate);
+        outbox.discard(copy);
+        losses.confirm(question, "");
+
+        assertThat(losses.undelivered()).containsExactly(reopened, bouncesLate);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"resend", "dismiss"})
+    void an_email_that_was_settled_meanwhile_is_left_alone_and_the_page_says_so(String action) {
+        UUID resent = bounced(welcome(ANN));
+        UUID dismissed = bounced(welcome(ANN));
+        UUID erased = bounced(welcome(BOB));
+        String form = "do=" + action + "&id=" + resent + "&id=" + dismissed + "&id=" + erased;
+        String question = losses.ask(form);
+        String ownPage = ConsoleClient.hiddenFieldsOf(console.page("/mails/" + dismissed));
+
+        outbox.resend(resent);
+        submit(dismissed, "do=dismiss");
+        outbox.erase(BOB);
+
+        assertThat(List.of(losses.confirm(question, ""), losses.ask(form)))
+                .allMatch(page -> page.contains("3 are left alone"));
+        assertThat(List.of("do=copy", "do=dismiss"))
+                .map(fields -> ConsoleClient.textOf(console.post("/mails/" + dismissed, ownPage + "&" + fields)))
+                .allMatch(page -> page.contains("Nothing was done"));
+        assertThat(deliver()).hasSize(1);
+        assertThat(console.page("/mails/" + resent)).doesNotContain("Dismissed");
+    }
+
+    @Test
+    void a_dead_email_that_was_settled_meanwhile_is_counted_after_the_action() {
+        UUID id = die(commit(welcome(ANN)));
+        String question = losses.ask("do=requeue-all");
+
+        outbox.discard(id);
+
+        assertThat(losses.confirm(question, "")).contains("nothing left to resend", "1 is left alone");
+    }
+
+    @Test
+    void a_dismissal_waits_for_a_resend_and_then_leaves_the_email_alone() {
+        UUID id = bounced(welcome(ANN));
+        String question = losses.ask("do=dismiss-all");
+        List<CompletableFuture<String>> other = new ArrayList<>();
+
+        interruptedBy(() -> {
+                    other.add(CompletableFuture.supplyAsync(() -> losses.confirm(question, "")));
+                    Eventually.until(database::hasLockWait);
+                })
+                .sendCopy(id, CopyRequest.FIRST);
+
+        assertThat(other.getFirst().join()).contains("No emails were dismissed", "1 is left alone");
+    }
+
+    @Test
+    void a_new_urgent_email_follows_only_the_copies_that_cannot_wait() {
+        bounced(welcome(ANN).subject("receipt"));
+        bounced(welcome(ANN).subject("next week's").expiresAt(Instant.now().plus(WEEK)));
+        bounced(welcome(ANN).subject("today's").expiresAt(Instant.now().plus(Duration.ofHours(23))));
+        bounced(inGroup("grouped"));
+        String question = losses.ask("do=resend-all");
+        assertThat(question).contains("follow other bulk emails");
+        losses.confirm(question, "");
+
+        commit(welcome(BOB).subject("login code"));
+
+        List<Mail> claimed = database.store.call(tx -> tx.lockDue(3));
+        assertThat(claimed)
+                .map(mail -> MessageComposer.read(mail).subject())
+                .containsExactlyInAnyOrder("today's", "grouped", "login code");
+    }
+
+    @Test
+    void the_confirmation_counts_the_emails_whose_recipient_has_a_later_one_with_their_reference() {
+        UUID confirmation = bounced(welcome(ANN).reference("order:1"));
+        die(commit(welcome(ANN).reference("order:1")));
+        send(welcome(ANN).reference("order:1"));
+        bounced(welcome(ANN).reference("order:2"));
+        send(welcome(BOB).reference("order:2"));
+        commit(welcome(ANN).reference("order:2").dueAt(Instant.now().plus(WEEK)));
+        bounced(welcome(ANN));
+        String warning = "For 1 of these, the recipient has a later email with the same reference";
+        assertThat(List.of("do=resend-all", "do=requeue-all"))
+                .map(losses::ask)
+                .allMatch(page -> page.contains(warning));
+
+        UUID copy = outbox.resend(confirmation).id();
+        deliver();
+        bounce(copy);
+
+        assertThat(losses.ask("do=resend-all"))
+                .as("a copy has its original's place")
+                .contains(warning);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_copy_of_a_complete_message_has_its_own_date_and_no_old_signature(boolean isEncrypted) throws Exception {
+        outbox = (isEncrypted ? builder().secretKey("k".repeat(32)) : builder()).build();
+        UUID id = send(
+                OutgoingEmail.of(
+                        message(
+                                "Date: Mon, 5 Jan 2026 10:00:00 +0000\r\nDKIM-Signature: v=1;\r\n\tb=b2xk\r\nX-Date: Café\r\nMIME-Version: 1.0")));
+
+        UUID copy = outbox.resend(id).id();
+
+        assertThat(database.dump().contains("\"mime\"")).isEqualTo(!isEncrypted);
+        outbox.sendDue();
+        List<String> sources = sent().stream()
+                .map(content -> new String(Base64.getDecoder().decode(content.mime()), StandardCharsets.UTF_8))
+                .toList();
+        assertThat(DATE.matcher(sources.getLast()).results())
+                .map(date -> Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(date.group(1))))
+                .singleElement()
+                .matches(date -> date.isAfter(status(id).enqueuedAt().minusSeconds(1))
+                        && !date.isAfter(status(copy).enqueuedAt()));
+        assertThat(DATE.matcher(sources.getLast()).replaceAll(""))
+                .isEqualTo(DATE.matcher(sources.getFirst())
+                        .replaceAll("")
+                        .replace("DKIM-Signature: v=1;\r\n\tb=b2xk\r\n", ""))
+                .doesNotContain("DKIM");
+    }
+}

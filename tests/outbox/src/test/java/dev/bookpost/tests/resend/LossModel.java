@@ -1,0 +1,77 @@
+package dev.bookpost.tests.resend;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** What should be true of each email, worked out from the operators' actions alone. */
+final class LossModel {
+
+    enum Fate {
+        QUEUED,
+        SENT,
+        UNDELIVERED,
+        DEAD,
+        DISCARDED,
+        /** Its history has been deleted. */
+        GONE
+    }
+
+    /** One email. Those with the same {@link #purpose} stand for one message to one person. */
+    static final class Email {
+        final UUID id;
+        final String recipient;
+        final String subject;
+        final Email original;
+        final UUID purpose;
+        Fate fate = Fate.QUEUED;
+        String status = "";
+        boolean isDismissed;
+        boolean isErased;
+        boolean hasContents = true;
+        int day;
+
+        Email(UUID id, String recipient, String subject, Email original, boolean repairs) {
+            this.id = id;
+            this.recipient = recipient;
+            this.subject = subject;
+            this.original = original;
+            purpose = repairs ? original.purpose : id;
+        }
+
+        boolean descendsFrom(Set<UUID> purposes) {
+            return purposes.contains(purpose) || (original != null && original.descendsFrom(purposes));
+        }
+    }
+
+    final List<Email> emails = new ArrayList<>();
+
+    Email add(Email email) {
+        emails.add(email);
+        return email;
+    }
+
+    List<Email> all(Predicate<Email> which) {
+        return emails.stream()
+                .filter(email -> email.fate != Fate.GONE && !email.isErased)
+                .filter(which)
+                .toList();
+    }
+
+    boolean isOpen(Email email) {
+        boolean isRepaired = emails.subList(emails.indexOf(email) + 1, emails.size()).stream()
+                .anyMatch(later -> later.purpose.equals(email.purpose) && later.fate != Fate.DISCARDED);
+        return email.fate == Fate.UNDELIVERED && !email.isErased && !email.isDismissed && !isRepaired;
+    }
+
+    void erase(String address) {
+        List<Email> own = all(email -> email.recipient.equals(address));
+        Set<UUID> purposes = own.stream().map(email -> email.purpose).collect(Collectors.toSet());
+        own.forEach(email -> email.isErased = true);
+        all(email -> email.descendsFrom(purposes) && email.fate != Fate.QUEUED && email.fate != Fate.DEAD)
+                .forEach(email -> email.hasContents = false);
+    }
+}

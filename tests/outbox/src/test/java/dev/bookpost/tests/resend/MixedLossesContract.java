@@ -1,0 +1,255 @@
+package dev.bookpost.tests.resend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.application.outbox.internal.resend.KeptRetention;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
+import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.resend.LossModel.Email;
+import dev.bookpost.tests.resend.LossModel.Fate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Mixes bounces, copies, corrections, dismissals, erasure and retention with two operators, and checks the console after each step. */
+public abstract class MixedLossesContract extends BulkRepairContract {
+
+    private static final int STEPS = 120;
+    private static final List<String> PEOPLE = List.of(ANN, BOB, "eve@mail.example", "joe@mail.example", OPERATOR);
+    private static final List<String> STATUSES = List.of("5.7.26", "5.2.2");
+    private static final Pattern CAUSE_ROW =
+            Pattern.compile("id=\"cause-([\\d.]+)\"[^>]*>[^<]*</a></td><td[^>]*>(\\d+)");
+
+    /** A confirmation that an operator has opened, and the emails that it showed. */
+    private record Shown(String page, boolean resends, Set<Email> emails) {}
+
+    private Random random;
+    private LossModel model;
+    private List<Shown> shown;
+    private int today;
+
+    /** Add others with {@code -Dlosses.seeds=N}. */
+    static LongStream seeds() {
+        return LongStream.range(0, Long.getLong("losses.seeds", 2));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void every_loss_is_open_repaired_or_dismissed_and_each_count_equals_its_list(long seed) {
+        random = new Random(seed);
+        model = new LossModel();
+        shown = new ArrayList<>();
+        List<Runnable> steps = List.of(
+                this::enqueue,
+                this::sendAll,
+                this::bounceSome,
+                this::bounceSome,
+                this::copyOne,
+                this::copyOne,
+                this::discardOne,
+                this::openConfirmation,
+                this::openConfirmation,
+                this::confirmTogether,
+                this::eraseOrAge);
+        for (int step = 0; step < STEPS; step++) {
+            pick(steps).orElseThrow().run();
+            shown.forEach(each -> each.emails().removeIf(email -> !model.isOpen(email)));
+            assertThat(losses.undelivered())
+                    .as("step %d", step)
+                    .containsExactlyInAnyOrderElementsOf(ids(model.all(model::isOpen)));
+            if (step % 4 == 0) {
+                assertThatCountsEqualTheirLists();
+            }
+        }
+        assertThat(model.emails).anyMatch(email -> email.isDismissed).anyMatch(email -> email.original != null);
+    }
+
+    private void assertThatCountsEqualTheirLists() {
+        String overview = overview();
+        Map<String, Integer> counts = new HashMap<>(LossConsole.countsOn(overview));
+        CAUSE_ROW
+                .matcher(overview)
+                .results()
+                .forEach(row -> counts.put("?state=UNDELIVERED&cause=" + row.group(1), Integer.valueOf(row.group(2))));
+        assertThat(counts)
+                .allSatisfy((link, count) ->
+                        assertThat(losses.listed(link)).as(link).hasSize(count));
+        List<Email> open = model.all(model::isOpen);
+        assertThat(LossConsole.plain(console.page("/mails"))).contains("Undelivered " + open.size() + " ");
+        if (open.stream().anyMatch(email -> email.status.equals("5.7.26"))) {
+            assertThat(overview).doesNotContain("Sending normally");
+        }
+    }
+
+    private static List<UUID> ids(Collection<Email> emails) {
+        return emails.stream().map(email -> email.id).toList();
+    }
+
+    private <T> Optional<T> pick(List<T> choices) {
+        return choices.isEmpty() ? Optional.empty() : Optional.of(choices.get(random.nextInt(choices.size())));
+    }
+
+    private void enqueue() {
+        for (int count = 0; count < 4; count++) {
+            String recipient = pick(PEOPLE).orElseThrow();
+            String subject = "Order " + model.emails.size();
+            model.add(new Email(commit(welcome(recipient).subject(subject)), recipient, subject, null, false));
+        }
+        sendAll();
+    }
+
+    private void sendAll() {
+        List<Email> queued = model.all(email -> email.fate == Fate.QUEUED);
+        Set<UUID> refused = Set.copyOf(
+                ids(queued.stream().filter(any -> random.nextInt(8) == 0).toList()));
+        refused.forEach(this::die);
+        List<String> subjects = deliver();
+        for (Email email : queued) {
+            email.fate = refused.contains(email.id) ? Fate.DEAD : Fate.SENT;
+            email.day = today;
+        }
+        assertThat(subjects)
+                .containsExactlyInAnyOrderElementsOf(queued.stream()
+                        .filter(email -> email.fate == Fate.SENT)
+                        .map(email -> email.subject)
+                        .toList());
+    }
+
+    private void bounceSome() {
+        for (Email email : model.all(each -> each.fate == Fate.SENT && random.nextInt(3) == 0)) {
+            email.fate = Fate.UNDELIVERED;
+            email.status = pick(STATUSES).orElseThrow();
+            database.store.bounces().add(email.id, BounceType.SOFT, email.status);
+        }
+    }
+
+    private void copyOne() {
+        Set<Fate> lost = Set.of(Fate.UNDELIVERED, Fate.DEAD);
+        pick(model.all(email -> email.hasContents && lost.contains(email.fate))).ifPresent(original -> {
+            String address =
+                    random.nextBoolean() ? original.recipient : pick(PEOPLE).orElseThrow();
+            boolean isCorrection = random.nextBoolean();
+            String location = submit(original.id, "do=copy&address=" + address + "&correct=" + isCorrection)
+                    .headers()
+                    .get("Location");
+            boolean repairs = isCorrection || address.equals(original.recipient);
+            model.add(new Email(
+                    UUID.fromString(location.substring(location.length() - 36)),
+                    address,
+                    original.subject,
+                    original,
+                    repairs));
+            if (repairs && original.fate == Fate.DEAD) {
+                end(original);
+            }
+        });
+    }
+
+    private void discardOne() {
+        pick(model.all(email -> email.fate == Fate.QUEUED || email.fate == Fate.DEAD))
+                .ifPresent(email -> {
+                    outbox.discard(email.id);
+                    end(email);
+                });
+    }
+
+    private void end(Email discarded) {
+        discarded.fate = Fate.DISCARDED;
+        discarded.day = today;
+    }
+
+    private void openConfirmation() {
+        boolean resends = random.nextInt(3) > 0;
+        String status = pick(STATUSES).orElseThrow();
+        boolean isPicked = random.nextBoolean();
+        List<Email> emails = model.all(
+                email -> model.isOpen(email) && (isPicked ? random.nextBoolean() : email.status.equals(status)));
+        String fields = isPicked
+                ? ids(emails).stream().map(id -> "&id=" + id).collect(Collectors.joining())
+                : "-all&cause=" + status;
+        String page = losses.ask("do=" + (resends ? "resend" : "dismiss") + fields);
+        if (page.contains("name=\"before\"")) {
+            shown.add(new Shown(page, resends, new HashSet<>(emails)));
+        }
+    }
+
+    /** Two operators confirm at the same moment, on pages that may be out of date. Either may win an email that both have selected. */
+    private void confirmTogether() {
+        List<Shown> pages = List.copyOf(shown.subList(0, Math.min(2, shown.size())));
+        shown.subList(0, pages.size()).clear();
+        pages.stream()
+                .map(each -> CompletableFuture.runAsync(() -> losses.confirm(each.page(), "")))
+                .toList()
+                .forEach(CompletableFuture::join);
+        for (Email email : model.all(model::isOpen)) {
+            Set<Boolean> actions = pages.stream()
+                    .filter(each -> each.emails().contains(email))
+                    .map(Shown::resends)
+                    .collect(Collectors.toSet());
+            List<UUID> copies = newCopiesOf(email);
+            assertThat(copies).hasSizeLessThanOrEqualTo(actions.contains(true) && email.hasContents ? 1 : 0);
+            assertThat(copies.isEmpty() && email.hasContents && actions.equals(Set.of(true)))
+                    .as("was not resent")
+                    .isFalse();
+            copies.forEach(id -> model.add(new Email(id, email.recipient, email.subject, email, true)));
+            email.isDismissed = copies.isEmpty() && actions.contains(false);
+        }
+        assertThat(losses.listed("?state=WAITING"))
+                .as("nothing else was resent")
+                .containsExactlyInAnyOrderElementsOf(ids(model.all(email -> email.fate == Fate.QUEUED)));
+    }
+
+    private List<UUID> newCopiesOf(Email email) {
+        return Jdbc.query(
+                        database.pool,
+                        "select copy_id from " + database.resendTable("copy") + " where original_id = '" + email.id
+                                + "'")
+                .stream()
+                .map(UUID::fromString)
+                .filter(id -> !ids(model.emails).contains(id))
+                .toList();
+    }
+
+    private void eraseOrAge() {
+        if (random.nextInt(3) == 0) {
+            String address = pick(PEOPLE).orElseThrow();
+            outbox.erase(address);
+            model.erase(address);
+            return;
+        }
+        model.all(email -> email.fate == Fate.DEAD).forEach(email -> {
+            outbox.discard(email.id);
+            end(email);
+        });
+        shown.clear(); // their times are not moved
+        today += 4;
+        database.passTime(Duration.ofDays(4));
+        database.ageKept(Duration.ofDays(4));
+        Duration retention = Duration.ofDays(10);
+        new KeptRetention((OperatorStore) database.store, KeepPolicy.NOTHING, retention).run(true);
+        database.store.applyRetention(retention, 500);
+        for (Email email : model.all(each -> each.fate != Fate.QUEUED)) {
+            email.hasContents &= today - email.day < WEEK.toDays();
+            // A discarded copy outlasts the emails that it could reopen.
+            email.fate = today - email.day > retention.toDays() ? Fate.GONE : email.fate;
+        }
+    }
+}
