@@ -12,6 +12,9 @@
     @for(var line : check.lines())
       <p>${line}</p>
     @endfor
+    @if(summary.listed() > 0)
+      <p class="panel wait" id="listed">${words.text("check.listed", summary.listed())}</p>
+    @endif
     @if(confirmation != null)
       @for(var field : confirmation.fields().entrySet())
         @for(var value : field.getValue())

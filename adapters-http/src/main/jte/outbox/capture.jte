@@ -10,14 +10,7 @@
   <a class="back" href="${visit.link("/inbox")}${visit.search().queryString()}">@template.outbox.icon(name = "left")${words.text("console.inbox")}</a>
   <div class="stack tight"><h1>${InboxPage.subjectOf(email, words)}</h1>
     <p>${words.text("mail.to", email.recipient())} <span class="soft small">${words.recent(email.capturedAt())}</span></p></div>
-  !{var files = shown.files();}
-  @if(!files.isEmpty())
-    <p class="line"><strong>${words.text("console.inbox.attachments")}</strong>
-      @for(int i : files)
-        <a href="${here}/attachments/${i + 1}">${message.attachments().get(i).name()}</a>
-      @endfor
-    </p>
-  @endif
+  @template.outbox.message(words = words, facts = shown.facts(), downloads = here + "/attachments")
   @if(message.html() != null)
     <section class="stack"><h2 class="hide">HTML</h2>
       <iframe class="mail" src="${here}/html" title="${words.text("mail.preview")}" sandbox="allow-popups allow-popups-to-escape-sandbox"></iframe></section>
@@ -27,9 +20,4 @@
       <pre class="panel">@for(var segment : CapturePage.segments(message.text()))${segment.text()}@if(!segment.link().isEmpty())<a href="${segment.link()}" target="_blank" rel="noreferrer">${segment.link()}</a>@endif@endfor</pre></section>
   @endif
   <p class="line"><a class="btn small-btn" href="${here}/source">${words.text("console.inbox.source")}</a><a class="btn small-btn" href="${visit.link("/mails/" + email.id())}">${words.text("mail.story")}</a></p>
-  <dl class="facts">
-    @for(var header : shown.headers().entrySet())
-      <div><dt>${words.text("console.inbox." + header.getKey())}</dt><dd>${header.getValue()}</dd></div>
-    @endfor
-  </dl>
 </div>

@@ -19,13 +19,13 @@
   </div>
 @endif
 @if(visit.mayChange() && resend.whyNoContents() == null)
-  @if(resend.refusal() == null)
+  @if(shown.offersCopy())
     <form class="line" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
       <input type="hidden" name="copies" value="${related.copyCount()}"><input type="hidden" name="open" value="${String.valueOf(loss.isOpen())}">
       <button name="do" value="copy">${words.text("resend.button")}</button>
       @if(shown.email().mail().finishedAt() == null)<span class="soft small">${words.text("resend.dead")}</span>@endif
     </form>
-  @elseif(shown.email().mail().finishedAt() != null || related.blocksRequeue())
+  @elseif(resend.refusal() != null && shown.requeueAction().isEmpty())
     <p class="soft">${words.text(resend.refusal().textKey())}</p>
   @endif
   @if(resend.takesAddress())

@@ -1,6 +1,3 @@
-@import dev.bookpost.domain.outbox.MailState
-@import dev.bookpost.domain.outbox.Reason
-@import dev.bookpost.domain.outbox.internal.resend.ResendRefusal
 @import dev.bookpost.http.outbox.internal.EmailPage
 @param EmailPage shown
 !{var visit = shown.visit();}
@@ -11,20 +8,24 @@
 !{var name = shown.name();}
 !{var act = shown.latestAct();}
 !{var isUnfinished = mail.finishedAt() == null;}
+!{var advice = shown.advice();}
+!{var explanation = shown.email().loss().bounce().explanation();}
 !{var booking = visit.host().bookingOf(mail);}
 <div class="stack loose">
   <a class="back" href="${visit.link("/mails")}${visit.search().queryString()}">@template.outbox.icon(name = "left")${words.text("console.mails")}</a>
   <div class="stack tight"><p>@template.outbox.state(words = words, email = shown.email())</p>
     <h1>${shown.subject() != null ? shown.subject() : words.title(mail.kind())}</h1>
     <p>${words.text("mail.to", name == null || name.isEmpty() ? mail.recipient() : name + ", " + mail.recipient())}</p></div>
+  @if(!advice.isEmpty())
+    <section class="panel stack tight" id="advice"><h2>${words.text("advice")}</h2>
+      @for(String line : advice)<p>${line}</p>@endfor
+      @if(shown.suppression() != null)<p><a href="${shown.linkToSuppression()}">${words.text("console.suppressions.one")}</a></p>@endif
+    </section>
+  @endif
   @if(visit.mayChange() && isUnfinished)
     <form class="line" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
-      @if(mail.state() == MailState.DEAD && !shown.resend().related().blocksRequeue())
-        @if(mail.reason() == Reason.NO_SUCH_ADDRESS)
-          <button class="go" name="do" value="lift">${words.text("mail.lift")}</button>
-        @else
-          <button class="go" name="do" value="requeue">${words.text("mail.requeue")}</button>
-        @endif
+      @if(shown.requeueAction().isPresent())
+        <button class="go" name="do" value="${shown.requeueAction().get()}">${words.text("mail." + shown.requeueAction().get())}</button>
       @endif
       @if(shown.offersDiscard())
         <button class="danger" name="do" value="discard">${words.text("mail.discard")}</button>
@@ -32,9 +33,6 @@
     </form>
   @endif
   @template.outbox.copies(shown = shown)
-  @if(mail.reason() == Reason.SUPPRESSED || shown.resend().refusal() == ResendRefusal.SUPPRESSED)
-    <p><a href="${visit.link("/suppressions")}">${words.text("console.suppressions.open")}</a></p>
-  @endif
   <div class="pair">
     <div class="stack airy">
       <section class="stack"><h2>${words.text("mail.story")}</h2>
@@ -43,9 +41,9 @@
             <li class="off">@template.outbox.icon(name = "user")<strong>${words.text("mail.dismissed")}</strong> <span class="soft small">${words.timeWithSeconds(shown.email().loss().dismissedAt())}</span></li>
           @endif
           @if(mail.bounce() != null)
-            <li class="bad">@template.outbox.icon(name = "alert")<strong>${failure != null ? words.text("mail.failed") : words.bounce(mail.bounce())}</strong>
+            <li class="bad">@template.outbox.icon(name = "alert")<strong>${shown.bounceTitle()}</strong>
               <span class="soft small">${words.timeWithSeconds(mail.bounce().at())}</span>
-              @if(failure != null)<pre>${failure}</pre>@elseif(mail.bounce().status() != null)<pre>${mail.bounce().status()}</pre>@endif</li>
+              @if(failure != null)<pre>${failure}</pre>@elseif(explanation != null)<pre id="explanation">${explanation}</pre>@elseif(mail.bounce().status() != null)<pre>${mail.bounce().status()}</pre>@endif</li>
           @endif
           @if(delivery != null && delivery.deliveredAt() != null)
             <li class="ok">@template.outbox.icon(name = "ok")<strong>${words.text("mail.delivered")}</strong> <span class="soft small">${words.timeWithSeconds(delivery.deliveredAt())}</span></li>
@@ -81,6 +79,8 @@
         <div><dt>${words.text("mail.id")}</dt><dd><code>${mail.id().toString()}</code></dd></div></dl></section>
     </div>
     <section class="stack"><h2>${words.text("mail.preview")}</h2>
+      @if(shown.resend().keptUntil() != null)<p class="soft small">${words.text("mail.keptUntil", words.dayAndClock(shown.resend().keptUntil()))}</p>@endif
+      @if(shown.message() != null)@template.outbox.message(words = words, facts = shown.message(), downloads = null)@endif
       @if(shown.hidesContents())
         <p class="soft">${words.text("mail.hidden")}</p>
       @elseif(isUnfinished || shown.resend().whyNoContents() == null)

@@ -54,7 +54,7 @@
           <p>${words.text("flow.waiting", words.number(now.waiting()), now.waiting())} ${words.text(overview.flowKey() + ".do")}</p>
         @endif
         @if(!losses.recent().isEmpty())
-          <div id="losses"><p><strong>${words.text("flow.lost")}</strong></p>@for(var line : losses.recent())<p>@if(line.link() == null)${line.text()}@else<a href="${line.link()}">${line.text()}</a>@endif</p>@endfor</div>
+          <div id="losses"><p><strong>${words.text("flow.lost")}</strong></p>!{int number = 0;}@for(var line : losses.recent())<p>@if(line.link() == null)${line.text()}@else<a id="loss-${++number}" href="${line.link()}">${line.text()}</a>@endif</p>@endfor</div>
         @endif
         @for(String note : overview.notes())
           <p>${note}</p>

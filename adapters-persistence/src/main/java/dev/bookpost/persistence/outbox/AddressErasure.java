@@ -90,6 +90,7 @@ final class AddressErasure {
                     eraseFromHistory(db, EMAIL_HISTORY.RECIPIENT.eq(address));
                 });
         KeyRanges.forEach(transactions, EMAIL_SUPPRESSION.RECIPIENT, this::eraseFromSuppressions);
+        KeyRanges.forEach(transactions, EMAIL_BOUNCE.EMAIL_ID, this::eraseFromExplanations);
         transactions.run(this::eraseFromSmallTables);
     }
 
@@ -177,6 +178,13 @@ final class AddressErasure {
         db.update(EMAIL_SUPPRESSION)
                 .set(EMAIL_SUPPRESSION.REPLY, without(EMAIL_SUPPRESSION.REPLY))
                 .where(range, mentions(EMAIL_SUPPRESSION.REPLY, EMAIL_SUPPRESSION.RECIPIENT))
+                .execute();
+    }
+
+    private void eraseFromExplanations(DSLContext db, Condition range) {
+        db.update(EMAIL_BOUNCE)
+                .set(EMAIL_BOUNCE.EXPLANATION, without(EMAIL_BOUNCE.EXPLANATION))
+                .where(range, contains(EMAIL_BOUNCE.EXPLANATION))
                 .execute();
     }
 

@@ -26,6 +26,8 @@ import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record2;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -98,22 +100,37 @@ public final class JooqBounceRepository implements BounceRepository {
                     .set(EMAIL_BOUNCE.TYPE, type.name())
                     .set(EMAIL_BOUNCE.STATUS, status)
                     .set(EMAIL_BOUNCE.AT_FORWARD, details.isAtForward())
+                    .set(EMAIL_BOUNCE.EXPLANATION, details.explanation())
+                    .set(EMAIL_BOUNCE.LISTED, details.isListed())
                     .onConflictDoNothing()
                     .execute();
-            if (added > 0 && type == BounceType.HARD) {
-                waitForErasure(db, emailId);
-                String reply = StoreConventions.hardBounceReply(status);
-                db.select(EMAIL.RECIPIENT, EMAIL.REFERENCE)
-                        .from(EMAIL)
-                        .where(EMAIL.ID.eq(emailId), EMAIL.RECIPIENT.ne(""))
-                        .forEach(email ->
-                                new Suppressions(db).add(email.value1(), emailId, email.value2(), reply, false));
+            if (added == 0) {
+                return false;
             }
-            return added > 0;
+            waitForErasure(db, emailId);
+            Record2<String, UUID> email = db.select(EMAIL.RECIPIENT, EMAIL.REFERENCE)
+                    .from(EMAIL)
+                    .where(EMAIL.ID.eq(emailId), EMAIL.RECIPIENT.ne(""))
+                    .fetchOne();
+            if (email == null) {
+                deleteExplanations(db, List.of(emailId));
+            } else if (type == BounceType.HARD) {
+                String reply = StoreConventions.hardBounceReply(status, details.isListed());
+                new Suppressions(db).add(email.value1(), emailId, email.value2(), reply, details.source());
+            }
+            return true;
         });
     }
 
-    /** Without these locks, the suppression could bring back an address that is being erased. */
+    /** Takes emails whose recipient has been erased. */
+    static void deleteExplanations(DSLContext db, List<UUID> emailIds) {
+        db.update(EMAIL_BOUNCE)
+                .setNull(EMAIL_BOUNCE.EXPLANATION)
+                .where(EMAIL_BOUNCE.EMAIL_ID.eq(DSL.any(emailIds.toArray(UUID[]::new))))
+                .execute();
+    }
+
+    /** Without these locks, the explanation or the suppression could bring back an address that is being erased. */
     private static void waitForErasure(DSLContext db, UUID emailId) {
         db.selectOne()
                 .from(EMAIL_OUTBOX)

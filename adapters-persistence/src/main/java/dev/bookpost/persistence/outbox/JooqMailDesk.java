@@ -31,6 +31,7 @@ import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
@@ -503,6 +504,18 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .fetch(row -> new Suppression(
                         row.getRecipient(), row.getReply(), row.getSuppressedAt(), row.getEmailId()));
         return Page.of(suppressions, page, Suppression::address);
+    }
+
+    @Internal
+    @Override
+    public Page<SuppressedAddress> searchSuppressed(String text, Page.Request page) {
+        return new Suppressions(db).search(text, page);
+    }
+
+    @Internal
+    @Override
+    public List<SuppressedAddress> suppressedAmong(Collection<String> addresses) {
+        return new Suppressions(db).among(addresses);
     }
 
     @Override

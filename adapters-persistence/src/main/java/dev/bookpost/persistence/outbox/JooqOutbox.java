@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.JSONB;
@@ -106,6 +107,7 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
                 .returningResult(EMAIL_HISTORY.ID)
                 .fetch(EMAIL_HISTORY.ID);
         new JooqResendRepository(db).erase(finished);
+        JooqBounceRepository.deleteExplanations(db, Stream.concat(Stream.of(queued), finished.stream()).toList());
     }
 
     @Override

@@ -92,7 +92,9 @@ final class JooqResendRepository extends SqlResendRepository {
                     EMAIL_BOUNCE.TYPE,
                     EMAIL_BOUNCE.STATUS,
                     EMAIL_BOUNCE.RECEIVED_AT,
-                    EMAIL_BOUNCE.AT_FORWARD),
+                    EMAIL_BOUNCE.AT_FORWARD,
+                    EMAIL_BOUNCE.LISTED,
+                    EMAIL_BOUNCE.EXPLANATION),
             EMAIL_SUPPRESSION.RECIPIENT,
             NOW);
 

@@ -122,11 +122,13 @@ public final class BounceParser {
                 BounceType type =
                         failed ? BounceText.typeOfFailure(recipient, cause, message.explanation()) : BounceType.NONE;
                 String status = BounceText.statusOf(type, cause, diagnostic.isEmpty() ? ownText(message) : cause);
-                reports.add(DetailedReport.of(new BounceReport(recipient, type, status, codes)));
+                reports.add(new DetailedReport(
+                        new BounceReport(recipient, type, status, codes), BounceDetails.of(diagnostic, false, false)));
                 if (failed && original != null && !original.equals(recipient)) {
                     // The address that we sent to exists. It forwards to the one that failed.
                     reports.add(new DetailedReport(
-                            new BounceReport(original, BounceType.SOFT, status, codes), new BounceDetails(true)));
+                            new BounceReport(original, BounceType.SOFT, status, codes),
+                            BounceDetails.of(diagnostic, true, false)));
                 }
             }
         }

@@ -2,6 +2,7 @@ package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import java.time.Duration;
@@ -270,6 +271,32 @@ public interface MailDesk {
     }
 
     Page<Suppression> suppressions(Page.Request page);
+
+    /**
+     * Returns the suppressed addresses that contain this text in lower case, in alphabetical order. By default it filters one page.
+     *
+     * @hidden
+     */
+    @Internal
+    default Page<SuppressedAddress> searchSuppressed(String text, Page.Request page) {
+        Page<Suppression> all = suppressions(page);
+        return new Page<>(
+                all.items().stream()
+                        .filter(row -> row.address().contains(text))
+                        .map(row -> SuppressedAddress.of(row, false, false, false))
+                        .toList(),
+                all.next());
+    }
+
+    /**
+     * Returns those of the addresses that are suppressed. By default none is known to be.
+     *
+     * @hidden
+     */
+    @Internal
+    default List<SuppressedAddress> suppressedAmong(Collection<String> addresses) {
+        return List.of();
+    }
 
     boolean liftSuppression(EmailAddress address);
 

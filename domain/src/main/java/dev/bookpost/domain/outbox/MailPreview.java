@@ -47,4 +47,14 @@ public interface MailPreview {
     default String contentsOfCopy(Mail mail, Instant queuedAt) {
         return mail.contents();
     }
+
+    /**
+     * Returns the email as it would be sent, taken apart like a captured one, if this preview can.
+     *
+     * @hidden
+     */
+    @Internal
+    default Optional<CapturedMessage> messageOf(Mail mail) {
+        return Optional.empty();
+    }
 }

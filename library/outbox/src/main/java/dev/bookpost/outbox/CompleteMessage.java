@@ -11,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +41,7 @@ record CompleteMessage(
                 !recipients.isEmpty() && recipients.size() <= EmailLimits.MAX_RECIPIENTS,
                 "A message must have 1 to 1,000 recipients");
         List<Mailbox> senders = mailboxes("from", message.getFrom());
+        Collections.list(message.getAllHeaders()).forEach(header -> IgnoredHeaders.check(header.getName()));
         boolean hasOwnId = MessageIds.saveChanges(message);
         ByteArrayOutputStream bytes = new LimitedBuffer();
         message.writeTo(bytes, new String[] {"Bcc", "Resent-Bcc", "Content-Length", SensitiveHeader.NAME});

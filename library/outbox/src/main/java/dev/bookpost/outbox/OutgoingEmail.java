@@ -216,6 +216,7 @@ public final class OutgoingEmail {
         if (name.equalsIgnoreCase(SensitiveHeader.NAME)) {
             sensitive |= SensitiveHeader.isSet(value);
         } else {
+            IgnoredHeaders.check(name);
             headers.add(header);
         }
         return this;

@@ -163,7 +163,7 @@ class ConsoleTest {
     void a_bulk_action_states_its_true_count() {
         addDead(12_000, "many", "REFUSED");
         assertThat(operator.send("/console/check", "do=discard-all"))
-                .contains("Discard 12,000 emails", "And 11,980 more").doesNotContain("10,001");
+                .contains("Discard 12,000 emails", "groups only the first 10,000").doesNotContain("10,001");
     }
 
     @Test

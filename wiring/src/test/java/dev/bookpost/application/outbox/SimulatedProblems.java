@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,7 +118,7 @@ final class SimulatedProblems implements ProblemRepository {
                         email.id,
                         email.recipient(),
                         new Bounce(type, status, now()),
-                        false,
+                        BounceDetails.NONE,
                         null,
                         ends.get(email.id).at()));
     }

@@ -8,12 +8,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /** Shows one captured email. */
@@ -69,19 +67,16 @@ public record CapturePage(Visit visit, CapturedMessage message) {
         });
     }
 
-    /** Returns the positions of the attachments that the HTML does not show. */
-    public List<Integer> files() {
+    /** Returns the positions of the attachments that the HTML shows. */
+    static BitSet imagesShownIn(CapturedMessage message) {
         BitSet shown = new BitSet();
         withImages(message, shown);
-        return IntStream.range(0, message.attachments().size())
-                .filter(i -> !shown.get(i))
-                .boxed()
-                .toList();
+        return shown;
     }
 
-    /** Returns From, To, Cc and Reply-To. */
-    public Map<String, String> headers() {
-        return visit.host().preview().addressHeadersOf(message);
+    /** Returns its addresses and attachments. */
+    public MessageFacts facts() {
+        return MessageFacts.of(message, visit.host().preview());
     }
 
     static ConsoleResponse source(Visit visit) {

@@ -53,7 +53,8 @@ record DeadActions(BulkForm form) {
     }
 
     private SelectionSummary.Item itemOf(TrackedMail email) {
-        return new SelectionSummary.Item(email, form.visit().text(Words.keyOfDeath(List.of(email))), email.uncertain());
+        return new SelectionSummary.Item(
+                email, form.visit().text(Words.keyOfDeath(List.of(email))), email.uncertain(), false);
     }
 
     private List<String> lines(BulkResult result, int found, SelectionSummary summary) {
@@ -64,6 +65,9 @@ record DeadActions(BulkForm form) {
         }
         if (unblocks(result)) {
             lines.add(visit.text("check.requeue.lifts"));
+            if (summary.complained() > 0) {
+                lines.add(visit.text("check.complained", summary.complained()));
+            }
         }
         result.skipped().forEach((why, emails) -> lines.add(visit.text("objection." + why + ".many", emails)));
         if (found > summary.emails()) {

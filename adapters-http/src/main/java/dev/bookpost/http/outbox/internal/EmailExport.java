@@ -108,7 +108,7 @@ public final class EmailExport implements Iterator<byte[]> {
                 + "\r\n";
     }
 
-    /** Returns, for example, "SOFT 5.2.2; may have arrived". The mark has no column, because {@code bounce} was released as the last. */
+    /** Returns, for example, "SOFT 5.2.2; may have arrived; 552 Over quota". The parts share a column, because it was released as the last. */
     private static @Nullable String describeBounce(EmailStatus email) {
         Bounce bounce = email.mail().bounce();
         List<String> parts = new ArrayList<>();
@@ -117,6 +117,9 @@ public final class EmailExport implements Iterator<byte[]> {
         }
         if (email.mayHaveArrived()) {
             parts.add("may have arrived");
+        }
+        if (email.loss().bounce().explanation() != null) {
+            parts.add(email.loss().bounce().explanation());
         }
         return parts.isEmpty() ? null : String.join("; ", parts);
     }

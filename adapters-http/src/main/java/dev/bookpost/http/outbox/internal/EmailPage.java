@@ -11,12 +11,15 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.replies.Captures;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name its recipient's, if the host knows one
  * @param latestAct what an operator last did with it, if anything
+ * @param message null if it has no contents that this visitor may see, or they are too large to take apart
+ * @param suppression its recipient's, or null
+ * @param objection why it cannot be requeued, if it is dead
  */
 @NullMarked
 public record EmailPage(
@@ -36,7 +42,13 @@ public record EmailPage(
         @Nullable String subject,
         MailDesk.@Nullable Change latestAct,
         boolean hidesContents,
-        ResendInfo resend) {
+        ResendInfo resend,
+        @Nullable MessageFacts message,
+        @Nullable SuppressedAddress suppression,
+        MailDesk.@Nullable Objection objection) {
+
+    /** Taking a message apart needs several times its size. */
+    private static final int MAX_LISTED_BYTES = 8 * 1024 * 1024;
 
     /** How one attempt is shown: a CSS class, an icon, and the end of its text's key. */
     public record Step(String tone, String icon, String key) {}
@@ -46,6 +58,9 @@ public record EmailPage(
         UUID id = visit.parameters().id();
         TrackedMail mail = operations.find(id).orElseThrow(ConsoleError::notFound);
         ResendInfo resend = visit.resending(resends -> resends.info(id));
+        boolean hidesContents = resend.hidesContents() || operations.hidesContents(id);
+        Optional<Mail> contents = hidesContents ? Optional.empty() : contentsOf(visit, id);
+        MailPreview preview = visit.host().preview();
         return visit.page(
                 "email",
                 visit.words().title(mail.kind()),
@@ -53,20 +68,21 @@ public record EmailPage(
                         visit,
                         operations.withStatus(List.of(mail)).getFirst(),
                         visit.host().names(List.of(mail)).get(mail.recipient()),
-                        subjectOf(visit, mail),
+                        Optional.ofNullable(visit.subjectsOf(List.of(mail)).get(id))
+                                .or(() -> contents.filter(MessageContent::isPayloadOf)
+                                        .flatMap(preview::subjectOf))
+                                .orElse(null),
                         operations.latestAct(id).map(MailDesk.Change::of).orElse(null),
-                        resend.hidesContents() || operations.hidesContents(id),
-                        resend));
-    }
-
-    private static @Nullable String subjectOf(Visit visit, TrackedMail mail) {
-        String kept = visit.subjectsOf(List.of(mail)).get(mail.id());
-        return kept != null || !visit.mayReadContents()
-                ? kept
-                : contentsOf(visit, mail.id())
-                        .filter(MessageContent::isPayloadOf)
-                        .flatMap(visit.host().preview()::subjectOf)
-                        .orElse(null);
+                        hidesContents,
+                        resend,
+                        contents.filter(whole -> whole.contents().length() <= MAX_LISTED_BYTES)
+                                .flatMap(preview::messageOf)
+                                .map(parsed -> MessageFacts.of(parsed, preview))
+                                .orElse(null),
+                        operations.suppressed().find(mail.recipient()).orElse(null),
+                        mail.state() == MailState.DEAD
+                                ? operations.losses().objectionToRequeue(id).orElse(null)
+                                : null));
     }
 
     private static Optional<Mail> contentsOf(Visit visit, UUID id) {
@@ -123,6 +139,45 @@ public record EmailPage(
         ConsoleResponse note = ConsoleResponse.sandboxed("<!doctype html><p style=\"font-family: sans-serif\">"
                 + visit.text(why == null ? "mail.preview.none" : keyOfMissingContents(why)));
         return new ConsoleResponse(404, note.headers(), note.body());
+    }
+
+    /** Returns what to do about the email, in order. */
+    public List<String> advice() {
+        return new Advice(visit.words(), email, suppression).lines();
+    }
+
+    /** Returns the heading of the email's bounce or complaint in its history. */
+    public String bounceTitle() {
+        if (email.failure() != null) {
+            return visit.text("mail.failed");
+        }
+        return visit.text(email.mail().bounced() ? "outcome.bounced" : "bounce.COMPLAINT");
+    }
+
+    /**
+     * Returns the value of {@code do} that requeues a dead email, unless that would be refused. An address is unblocked here only if
+     * nothing has to be asked or done first.
+     */
+    public Optional<String> requeueAction() {
+        if (email.mail().state() != MailState.DEAD) {
+            return Optional.empty();
+        }
+        boolean isSimpleToUnblock = suppression == null || !(suppression.isListed() || suppression.hasComplained());
+        if (objection == MailDesk.Objection.SUPPRESSED && isSimpleToUnblock) {
+            return Optional.of("lift");
+        }
+        return objection == null ? Optional.of("requeue") : Optional.empty();
+    }
+
+    /** Whether to offer a copy to the email's own recipient. A dead email has one button to send it again. */
+    public boolean offersCopy() {
+        return resend.refusal() == null && requeueAction().isEmpty();
+    }
+
+    /** Returns the link that finds the email's recipient under Suppressions. */
+    public String linkToSuppression() {
+        return visit.link("/suppressions")
+                + new Search(Map.of()).with("q", email.mail().recipient()).queryString();
     }
 
     /** Whether the email can be discarded, as it can after its sender has crashed. */

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
@@ -272,9 +273,13 @@ public record ListPage(
                         "console." + action.word() + ".these", visit.words().number(counts.getOrDefault(tab, 0)));
     }
 
-    /** Returns the failures that count toward the limit, plus the attempt that succeeded. */
-    public static int countedAttempts(TrackedMail email) {
-        return email.attempts() + (email.state() == MailState.SENT ? 1 : 0);
+    /**
+     * Returns the failures that count toward the limit, plus the attempt that succeeded or crashed. It is empty for an email that was
+     * given up, because that has failed for days without using its attempts.
+     */
+    public static String countedAttempts(TrackedMail email) {
+        int attempts = email.attempts() + (email.state() == MailState.SENT || email.reason() == Reason.LOST ? 1 : 0);
+        return email.reason() == Reason.GIVEN_UP ? "" : String.valueOf(attempts);
     }
 
     private static List<String> done(Visit visit) {

@@ -24,7 +24,7 @@ record QueueActions(BulkForm form) {
         queued.forEachBatch(
                 Math.min(found, MailDesk.MOST_COUNTED - 1),
                 batch -> summary.add(batch.stream()
-                        .map(email -> new SelectionSummary.Item(email, "", email.uncertain()))
+                        .map(email -> new SelectionSummary.Item(email, "", email.uncertain(), false))
                         .toList()));
         List<String> lines = form.remarks(found);
         if (isRepeated) {

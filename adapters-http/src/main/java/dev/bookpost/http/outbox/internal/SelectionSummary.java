@@ -3,6 +3,7 @@ package dev.bookpost.http.outbox.internal;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,8 +31,9 @@ public final class SelectionSummary {
      * One of the emails.
      *
      * @param cause in words; empty for a queued email
+     * @param isListed whether its own bounce shows that the provider has listed the address
      */
-    record Item(TrackedMail email, String cause, boolean mayHaveArrived) {}
+    record Item(TrackedMail email, String cause, boolean mayHaveArrived, boolean isListed) {}
 
     /**
      * Emails with the same cause, type and subject.
@@ -67,6 +69,8 @@ public final class SelectionSummary {
     private int emails;
     private int possibleArrivals;
     private int overtaken;
+    private int listed;
+    private int complained;
 
     SelectionSummary(BulkForm form) {
         this.form = form;
@@ -90,15 +94,32 @@ public final class SelectionSummary {
         emails += batch.size();
         batch.stream().limit(ResendEmailsUseCase.MOST_CHECKED - first.size()).forEach(first::add);
         if (form.action().sends()) {
+            countAddresses(batch);
+            countOvertaken(mails);
             possibleArrivals +=
                     (int) batch.stream().filter(Item::mayHaveArrived).count();
-            Set<UUID> ids = visit.operations().losses().withLaterOfSameReference(mails);
-            overtaken += ids.size();
-            mails.stream()
-                    .filter(email -> ids.contains(email.id()))
-                    .limit(Operations.MOST_SHOWN - firstOvertaken.size())
-                    .forEach(firstOvertaken::add);
         }
+    }
+
+    private void countAddresses(List<Item> batch) {
+        Map<String, SuppressedAddress> suppressed = form.visit()
+                .operations()
+                .suppressed()
+                .among(batch.stream().map(item -> item.email().recipient()).toList());
+        for (Item item : batch) {
+            SuppressedAddress address = suppressed.get(item.email().recipient());
+            listed += item.isListed() || (address != null && address.isListed()) ? 1 : 0;
+            complained += address != null && address.hasComplained() ? 1 : 0;
+        }
+    }
+
+    private void countOvertaken(List<TrackedMail> batch) {
+        Set<UUID> ids = form.visit().operations().losses().withLaterOfSameReference(batch);
+        overtaken += ids.size();
+        batch.stream()
+                .filter(email -> ids.contains(email.id()))
+                .limit(Operations.MOST_SHOWN - firstOvertaken.size())
+                .forEach(firstOvertaken::add);
     }
 
     /** Returns the causes, the commonest first. */
@@ -138,6 +159,16 @@ public final class SelectionSummary {
     /** Counts the emails whose recipient has a later one with the same reference, if the action would send them. */
     public int overtaken() {
         return overtaken;
+    }
+
+    /** Counts the emails whose address is on the provider's own suppression list, if the action would send them. */
+    public int listed() {
+        return listed;
+    }
+
+    /** Counts the emails to suppressed addresses whose owners have complained, if the action would send them. */
+    int complained() {
+        return complained;
     }
 
     /** Returns the first few of the {@link #overtaken} emails. */

@@ -4,22 +4,26 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import java.net.URLEncoder;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the addresses that get no email, and lifts their suppression.
+ * Finds the addresses that get no email, and lifts their suppression.
  *
  * @param done what the visitor has just done, if anything
  */
 @NullMarked
 public record SuppressionsPage(
         Visit visit,
-        Page<MailDesk.Suppression> addresses,
+        Page<SuppressedAddress> addresses,
         @Nullable String done) {
+
+    /** The model of the page that asks before someone who has complained is unblocked. */
+    public record Question(Visit visit, SuppressedAddress address) {}
 
     static ConsoleResponse show(Visit visit) {
         Instant since = Search.time(visit, "since");
@@ -27,10 +31,12 @@ public record SuppressionsPage(
             return UnblockPage.ask(visit, since);
         }
         Parameters given = visit.parameters();
+        String text = given.first("q").replaceFirst("^.*<([^<>]+)>$", "$1"); // as pasted from a mail program
         return visit.page(
                 "suppressions",
                 visit.text("console.suppressions"),
-                new SuppressionsPage(visit, visit.operations().suppressions(given.page(ListPage.ROWS)), done(visit)));
+                new SuppressionsPage(
+                        visit, visit.operations().suppressed().search(text, given.page(ListPage.ROWS)), done(visit)));
     }
 
     private static @Nullable String done(Visit visit) {
@@ -38,7 +44,11 @@ public record SuppressionsPage(
         if (unblocked != null) {
             return visit.text("unblock.done", unblocked);
         }
-        return visit.parameters().first("lifted").isEmpty() ? null : visit.text("console.suppressions.lifted");
+        return switch (visit.parameters().first("lifted")) {
+            case "" -> null;
+            case "listed" -> visit.text("console.suppressions.lifted") + " " + visit.text("advice.listed");
+            default -> visit.text("console.suppressions.lifted");
+        };
     }
 
     static ConsoleResponse lift(Visit visit) {
@@ -49,10 +59,21 @@ public record SuppressionsPage(
         }
         EmailAddress address = EmailAddress.parseAnyHost(visit.parameters().first("address"))
                 .orElseThrow(() -> ConsoleError.invalid("console.address.invalid"));
+        Optional<SuppressedAddress> found = visit.operations().suppressed().find(address.value());
+        if (found.filter(SuppressedAddress::hasComplained).isPresent()
+                && !visit.parameters().first("confirmed").equals("true")) {
+            return visit.page("complained", visit.text("unblock.question", 1), new Question(visit, found.get()));
+        }
         if (!visit.operations().liftSuppression(address)) {
             throw new ConsoleError(409, "console.suppressions.unknown");
         }
-        return visit.redirect("/suppressions?lifted=1");
+        return visit.redirect("/suppressions?lifted="
+                + (found.filter(SuppressedAddress::isListed).isPresent() ? "listed" : "1"));
+    }
+
+    /** Returns what the visitor is searching for, or an empty string. */
+    public String searched() {
+        return visit.parameters().first("q");
     }
 
     /** Returns text as the value of a query parameter. */

@@ -70,7 +70,10 @@ record UndeliveredActions(BulkForm form) {
 
     private SelectionSummary.Item itemOf(LossSelection.Selected selected) {
         return new SelectionSummary.Item(
-                selected.email(), form.visit().words().cause(selected.cause()), selected.mayHaveArrived());
+                selected.email(),
+                form.visit().words().cause(selected.cause()),
+                selected.mayHaveArrived(),
+                selected.isListed());
     }
 
     /** The emails that may have arrived are counted beside their box instead. */

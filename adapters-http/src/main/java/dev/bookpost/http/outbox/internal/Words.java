@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.replies.BounceCause;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.internal.text.DistantDates;
 import java.text.MessageFormat;
@@ -66,8 +67,18 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
 
     /** Like the other form, for at least one email. They all have the same reason. */
     public static String keyOfDeath(List<TrackedMail> dead) {
+        if (dead.stream().allMatch(Words::wasRefusedByProvidersList)) {
+            return "cause.LISTED";
+        }
         return keyOfDeath(dead.getFirst().reason(), dead.size(), (int)
                 dead.stream().filter(TrackedMail::uncertain).count());
+    }
+
+    /** A mail server refuses an address with a 5xx. A provider reports its list with an HTTP 4xx or an event, which has no code. */
+    private static boolean wasRefusedByProvidersList(TrackedMail dead) {
+        return dead.reason() == Reason.NO_SUCH_ADDRESS
+                && !dead.log().isEmpty()
+                && dead.log().getLast().code() < 500;
     }
 
     /** Returns a name such as "Mailbox full (5.2.2)". */
@@ -109,6 +120,20 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
             return text("duration.seconds", seconds);
         }
         return seconds < 7_200 ? text("duration.minutes", seconds / 60) : text("duration.hours", seconds / 3_600);
+    }
+
+    /** Returns {@code 900 bytes}, {@code 30 KB} or {@code 1.2 MB}. */
+    public String size(int bytes) {
+        if (bytes < 1_000) {
+            return text("size.bytes", bytes);
+        }
+        return bytes < 999_500 ? text("size.kilobytes", Math.round(bytes / 1e3)) : text("size.megabytes", bytes / 1e6);
+    }
+
+    /** Says why an address is suppressed. */
+    public String whySuppressed(SuppressedAddress address) {
+        return text("suppressed." + address.source())
+                + (address.hasComplained() ? " " + text("suppressed.complained") : "");
     }
 
     /** Returns {@code 19:00}, with the offset in the hour that clocks show twice. */

@@ -85,10 +85,14 @@ public final class StoreConventions {
         return mail.suppressed() && !Captures.wasCaptured(mail);
     }
 
-    /** Returns the reason that is stored with the suppression after a hard bounce. */
-    public static String hardBounceReply(@Nullable String status) {
-        return "Bounced: the address does not exist"
-                + (status == null ? " or is on the provider's suppression list" : " (" + status + ")");
+    /** Returns the reason that is stored with the suppression after a hard bounce. Without a status, the address may well exist. */
+    public static String hardBounceReply(@Nullable String status, boolean isListed) {
+        if (status != null) {
+            return "Bounced: the address does not exist (" + status + ")";
+        }
+        return isListed
+                ? "The address is on the provider's suppression list"
+                : "Bounced: the address does not exist or is on the provider's suppression list";
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.bookpost.providers.outbox.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Reply;
@@ -9,6 +10,7 @@ import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent;
 import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent.Type;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
 import dev.bookpost.domain.outbox.internal.providers.TrackingTag;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.replies.BounceDiagnosis;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -41,6 +43,10 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
 
     private static final Pattern LISTED =
             Pattern.compile("(?i)^suppressed$|suppression.?list|inactive recipient|recipient.*\\binactive");
+    /** The categories of bounce after which a provider sends nothing more to the address, whatever the cause was. */
+    private static final Pattern PERMANENT =
+            Pattern.compile("(?i)Permanent( General| NoEmail)?|HardBounce|BadEmailAddress");
+
     private static final Pattern QUOTA = Pattern.compile("(?i)quota|out of credits");
 
     /** Reads an authentic event. Asking for an unreadable one again would not help, so it is only logged. */
@@ -149,8 +155,17 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
                         instantOf(time).orElse(null),
                         Delivery.storableId(providerId),
                         status,
-                        reason.isEmpty() ? null : new Reply(0, reason).text()))
+                        reason.isEmpty() ? null : new Reply(0, reason).text(),
+                        detailsOf(type, reason, category)))
                 .toList();
+    }
+
+    /** If the provider did not send the email, its reason is stored elsewhere. A reason that is only the category explains nothing. */
+    private static BounceDetails detailsOf(Type type, String reason, String category) {
+        boolean isBounce = type == Type.HARD_BOUNCE || type == Type.SOFT_BOUNCE;
+        boolean isListed =
+                type.bounce() == BounceType.HARD || PERMANENT.matcher(category).matches();
+        return BounceDetails.of(isBounce && !reason.equals(category) ? reason : "", false, isListed);
     }
 
     /** Returns the status that a soft bounce gives or implies. */

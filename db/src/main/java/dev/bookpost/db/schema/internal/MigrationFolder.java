@@ -20,9 +20,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum MigrationFolder {
-    POSTGRESQL("db/outbox", 17),
-    MYSQL("db/mysql/outbox", 10),
-    H2("db/h2/outbox", 10);
+    POSTGRESQL("db/outbox", 18),
+    MYSQL("db/mysql/outbox", 11),
+    H2("db/h2/outbox", 11);
 
     /** The types of the rows that record how the history itself was created. */
     private static final Set<String> MARKERS = Set.of("BASELINE", "TABLE");

@@ -219,8 +219,8 @@ public abstract class LossContract extends StoreFixture {
 
         assertThat(reports()).containsExactly("1 email has bounced (" + status + " " + meaning + ").");
         for (String path : List.of("/", "/mails", "/mails/" + ids.getFirst())) {
-            assertThat(console.page(path)).contains("Bounced: " + meaning);
-            assertThat(console.page(path + "?language=ko")).contains("반송됨: ").doesNotContain(meaning);
+            assertThat(console.page(path)).contains("Bounced").containsIgnoringCase(meaning + " (" + status + ")");
+            assertThat(console.page(path + "?language=ko")).contains("반송됨").doesNotContainIgnoringCase(meaning);
         }
     }
 

@@ -54,6 +54,7 @@ public abstract class LargeConsoleContract extends StoreFixture {
     void no_page_reads_much_more_among_a_million_emails_than_among_a_fifth() throws SQLException {
         database.truncateBounces();
         UUID kept = addBouncedEmailWithCopy();
+        addOpenLosses();
         addAddressesBeforeAnn();
         UUID id = dead(welcome(ANN).kind("code").reference("order:1"), Reason.REFUSED, "no");
         List<String> pages = pages(id, kept);
@@ -67,12 +68,18 @@ public abstract class LargeConsoleContract extends StoreFixture {
         add(20, 100);
         database.keepAllLike(kept);
         Map<String, Long> many = readsOf(console, pages);
+        for (String page : List.of("/", "/mails", "/mails?state=UNDELIVERED", "/resend")) {
+            long start = System.nanoTime();
+            console.page(page);
+            System.out.printf("%s took %d ms%n", page, (System.nanoTime() - start) / 1_000_000);
+        }
 
         System.out.printf(
                 "%s: reads among 200,000 emails %s, among a million %s%n",
                 database.url.split(":", 3)[1], few, many);
         assertThat(many).allSatisfy((page, read) -> assertThat(read).as(page).isLessThan(2 * few.get(page) + 100));
         assertThat(console.page("/mails?q=%40corp.example")).contains("50,000 emails at a time", "Search older emails");
+        assertThat(console.page("/mails")).contains("Undelivered&nbsp;<span class=\"soft small\">10,000<");
         assertThat(console.get("/export").status()).isEqualTo(400);
         assertThat(console.page("/export?state=DEAD&kind=old").lines().count()).isEqualTo(1 + 100_000);
         checkThatBulkRetryBlocksNoEnqueue();
@@ -139,6 +146,8 @@ public abstract class LargeConsoleContract extends StoreFixture {
                 "/mails?state=DEAD",
                 "/mails?state=EXPIRED",
                 "/mails?state=UNDELIVERED",
+                "/mails?state=UNDELIVERED&cause=5.7.26",
+                "/mails?state=UNDELIVERED&q=lost7@mail.example",
                 "/mails?state=DEAD&kind=old",
                 "/mails?state=WAITING&kind=old",
                 "/mails?q=" + ANN,
@@ -176,6 +185,13 @@ public abstract class LargeConsoleContract extends StoreFixture {
         outbox.sendDue();
         List.of(id, copy).forEach(each -> database.store.bounces().add(each, BounceType.SOFT, "5.7.26"));
         return id;
+    }
+
+    /** With the bounced copy, there are then 10,000. */
+    private void addOpenLosses() {
+        database.truncateBounces();
+        database.addHistory(9_999, "concat('lost', n, '@mail.example')");
+        database.bounceAllSent();
     }
 
     private long readsOfRetention() {

@@ -6,13 +6,12 @@ import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.bounces.DeliveryReports;
 import dev.bookpost.tests.operations.ConsoleClient;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -76,30 +75,11 @@ abstract class BulkRepairContract extends OpenLossContract {
     @Test
     void an_email_that_bounced_only_at_a_forwarding_address_is_resent_only_if_the_box_is_ticked() throws IOException {
         UUID id = send(welcome(ANN).subject("forwarded"));
-        outbox.readBounce(new ByteArrayInputStream(
-                """
-                From: MAILER-DAEMON@mail.example
-                Content-Type: multipart/report; report-type=delivery-status; boundary=b
-
-                --b
-                Content-Type: message/delivery-status
-
-                Original-Recipient: rfc822;ann@mail.example
-                Final-Recipient: rfc822;ann@old-job.example
-                Action: failed
-                Status: 5.1.1
-
-                --b
-                Content-Type: text/rfc822-headers
-
-                X-Bookpost-Id: %s
-
-                --b--
-                """.formatted(new TrackingCode(id, gateway.given().getFirst().trackingId()).text())
-                        .getBytes(StandardCharsets.UTF_8)));
+        outbox.readBounce(
+                DeliveryReports.about(gateway.given().getFirst(), "ann@old-job.example", "5.1.1", "550 Unknown"));
         bounced(welcome(BOB).subject("bounced"));
         assertThat(console.page("/mails?state=UNDELIVERED")).containsOnlyOnce("May have arrived");
-        assertThat(console.page("/export?state=UNDELIVERED")).contains("\"SOFT 5.1.1; may have arrived\"");
+        assertThat(console.page("/export?state=UNDELIVERED")).contains("\"SOFT 5.1.1; may have arrived; 550 Unknown\"");
 
         assertThat(losses.run("do=resend-all"))
                 .contains("1 copy was queued", "1 was skipped: The email may have arrived");

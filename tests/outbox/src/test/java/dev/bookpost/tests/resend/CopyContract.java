@@ -184,7 +184,7 @@ abstract class CopyContract extends KeepingPrivilegesContract {
         outbox.liftSuppression(ANN);
 
         assertThat(console.page("/mails/" + receipt))
-                .contains("mails/" + skipped, "is suppressed because", "Send a copy");
+                .contains("mails/" + skipped, "The address is suppressed", "Send a copy");
         outbox.resend(receipt);
         outbox.resend(skipped);
         assertThat(deliver()).containsExactly("receipt", "shipped");

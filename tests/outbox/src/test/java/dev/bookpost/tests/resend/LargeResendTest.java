@@ -67,7 +67,7 @@ class LargeResendTest {
             assertThat(question).contains("Resend all matching emails?", "at least 10,000");
             assertThat(console.page("/resend?q=c1@mail.example"))
                     .as("too old to be listed")
-                    .contains("Resend all matching emails?", "upTo");
+                    .contains("Resend all matching emails?", "before");
 
             pressTwiceAndKillOne(database, ConsoleClient.hiddenFieldsOf(question), folder.resolve("log"));
             assertThat(console.post("/resend", ConsoleClient.hiddenFieldsOf(question))

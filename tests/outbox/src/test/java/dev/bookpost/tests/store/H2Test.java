@@ -11,6 +11,7 @@ import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.operations.CaptureContract;
 import dev.bookpost.tests.operations.ConsoleContract;
 import dev.bookpost.tests.operations.IncidentContract;
+import dev.bookpost.tests.operations.SupportContract;
 import dev.bookpost.tests.providers.ProviderContract;
 import dev.bookpost.tests.resend.DeletionSizeContract;
 import dev.bookpost.tests.resend.MixedLossesContract;
@@ -88,6 +89,15 @@ class H2Test {
     @Nested
     @Tag("slow")
     class Resend extends MixedLossesContract {
+        @Override
+        protected String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
+    @Tag("slow")
+    class Support extends SupportContract {
         @Override
         protected String createDatabase() {
             return inMemory("");

@@ -18,6 +18,7 @@ import dev.bookpost.tests.operations.CaptureContract;
 import dev.bookpost.tests.operations.ConsoleContract;
 import dev.bookpost.tests.operations.IncidentContract;
 import dev.bookpost.tests.operations.LargeConsoleContract;
+import dev.bookpost.tests.operations.SupportContract;
 import dev.bookpost.tests.providers.ProviderContract;
 import dev.bookpost.tests.resend.DeletionSizeContract;
 import dev.bookpost.tests.resend.MixedLossesContract;
@@ -91,6 +92,14 @@ abstract class MysqlContracts {
 
     @Nested
     class Resend extends MixedLossesContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Support extends SupportContract {
         @Override
         protected String createDatabase() {
             return server().createDatabase();

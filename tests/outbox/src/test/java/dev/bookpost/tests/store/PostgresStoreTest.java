@@ -12,6 +12,7 @@ import dev.bookpost.tests.operations.CaptureContract;
 import dev.bookpost.tests.operations.ConsoleContract;
 import dev.bookpost.tests.operations.IncidentContract;
 import dev.bookpost.tests.operations.LargeConsoleContract;
+import dev.bookpost.tests.operations.SupportContract;
 import dev.bookpost.tests.resend.MixedLossesContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
@@ -94,6 +95,15 @@ class PostgresStoreTest {
         @Override
         protected String createDatabase() {
             return TestDatabase.createEmpty("resend_contract");
+        }
+    }
+
+    @Nested
+    @Tag("slow")
+    class Support extends SupportContract {
+        @Override
+        protected String createDatabase() {
+            return TestDatabase.createEmpty("support_contract");
         }
     }
 

@@ -24,9 +24,11 @@ import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.bounces.Dovecot;
+import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.jdbc.MysqlServer;
 import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.smtp.Postfix;
+import dev.bookpost.tests.store.StoreUnderTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,6 +47,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.simplejavamail.api.email.Email;
 import org.simplejavamail.converter.EmailConverter;
 
@@ -158,10 +162,10 @@ class ResendBrowserTest {
     }
 
     /** Starts at the list of undelivered emails. */
-    private static void resendAll(Chromium browser, Texts texts, String picture) throws IOException {
+    private static void resendAll(Chromium browser, Texts texts, int listed, String picture) throws IOException {
         browser.save(picture + "-list");
-        browser.press(texts.get("console.requeue.all")).save(picture + "-question");
-        browser.press(texts.get("console.requeue.all"));
+        browser.press(texts.get("console.requeue.these", listed)).save(picture + "-question");
+        browser.press(texts.get("check.requeue.button", EMAILS));
         Eventually.until(() -> browser.text().contains(texts.get("resend.done", EMAILS)));
         browser.save(picture + "-result");
     }
@@ -175,7 +179,7 @@ class ResendBrowserTest {
 
         Chromium browser =
                 new Chromium(1280, true).openUrl(home + "?language=en").press("20 emails have bounced");
-        resendAll(browser, new Texts(Locale.ENGLISH), "resend-bounced");
+        resendAll(browser, new Texts(Locale.ENGLISH), EMAILS, "resend-bounced");
 
         assertEachReceiptArrivesOnce("customer%d@mail.example");
         assertThat(browser.press("Go back").text()).contains("No matching emails");
@@ -185,6 +189,79 @@ class ResendBrowserTest {
                 .press("another address")
                 .save("resend-original");
         assertThat(browser.openUrl(home).text()).doesNotContain("emails were lost");
+    }
+
+    /** Sends one email to each address, and waits until all have bounced. */
+    private void lose(String subject, String... recipients) throws SQLException {
+        List<UUID> ids = new ArrayList<>();
+        try (Connection connection = Jdbc.begin(pool)) {
+            for (String recipient : recipients) {
+                ids.add(outbox.enqueue(
+                        connection, OutgoingEmail.to(recipient).subject(subject).text("Hello")));
+            }
+            connection.commit();
+        }
+        Eventually.until(() ->
+                ids.stream().allMatch(id -> outbox.status(id).orElseThrow().bounced()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, 1280", "ko, 390"})
+    void after_a_week_of_losses_each_customer_gets_exactly_what_she_should(String language, int width)
+            throws Exception {
+        Texts texts = new Texts(Locale.of(language));
+        bounceEverythingWith("5.7.26 SPF failed");
+        postfix.restartWith(
+                "virtual_mailbox_domains = hangang.example, home.example",
+                "virtual_mailbox_maps = inline:{" + SENDER + "=studio/, @home.example=customers/}",
+                "virtual_alias_maps = inline:{{moved@home.example = moved@home.example moved@old-job.example}}",
+                "transport_maps = inline:{{full.example = error:5.2.2 Over quota}, {old-job.example = error:5.1.1 Gone}}");
+        String url = TestDatabase.createEmpty("week_of_losses");
+        String home = startShop(url);
+        StoreUnderTest database = running.add(new StoreUnderTest(url));
+        lose("Newsletter", "ann@full.example", "bob@full.example");
+        database.passTime(Duration.ofDays(2));
+        lose("Your order has shipped", "moved@home.example");
+        database.passTime(Duration.ofDays(2));
+        lose("Your subscription has expired", "customer1@mail.example", "customer2@mail.example", "eve@mail.example");
+        database.passTime(Duration.ofDays(2));
+        loseReceipts(0, EMAILS, "customer%d@mail.example");
+        fixTheCause();
+
+        Chromium browser = new Chromium(width, true).openUrl(home + "?language=" + language);
+        browser.save("week-overview-" + language);
+        browser.press("(5.2.2)").press("Newsletter").save("week-full-" + language);
+        assertThat(browser.text()).contains("Over quota", texts.get("advice.full"));
+        browser.openUrl(home).press(texts.get("cause.FORWARD")).save("week-forward-" + language);
+        assertThat(browser.text()).contains(texts.get("mail.mayHaveArrived"));
+
+        browser.openUrl(home + "mails?state=UNDELIVERED").press("Receipt 7").press(texts.get("resend.elsewhere"));
+        browser.type("address", "me@mail.example").save("week-test-" + language);
+        browser.enter();
+        arrived(2);
+        browser.openUrl(home + "resend").save("week-everything-" + language);
+
+        browser.openUrl(home + "mails?state=UNDELIVERED")
+                .type("subject", "subscription")
+                .enter();
+        browser.press(texts.get("console.dismiss.these", 3)).save("week-dismiss-" + language);
+        browser.press(texts.get("check.dismiss.button", 3));
+        browser.openUrl(home)
+                .press(texts.get("console.requeue.all") + ": "
+                        + (language.equals("en") ? "Sender" : texts.get("bounce.cause.AUTHENTICATION")));
+        browser.press(texts.get("check.requeue.button", EMAILS));
+
+        List<String> expected =
+                new ArrayList<>(List.of("moved@home.example: Your order has shipped", "me@mail.example: Receipt 7"));
+        IntStream.range(0, EMAILS)
+                .forEach(number -> expected.add("customer" + number + "@mail.example: Receipt " + number));
+        arrived(expected.size());
+        Eventually.until(() -> outbox.stats().pending() + outbox.stats().sending() == 0);
+        assertThat(arrived(expected.size()))
+                .map(email -> email.getHeaders().get("X-Original-To").iterator().next() + ": " + email.getSubject())
+                .containsExactlyInAnyOrderElementsOf(expected);
+        assertThat(browser.openUrl(home).text()).contains(texts.get("console.flows"));
+        browser.save("week-green-" + language);
     }
 
     @Test
@@ -200,10 +277,9 @@ class ResendBrowserTest {
         Chromium browser = new Chromium(390, true).openUrl(home + "resend?language=ko");
         browser.save("resend-blocked");
         browser.press("Receipt 7").save("resend-skipped-email");
-        browser.press(texts.get("console.suppressions.open"))
-                .press(texts.get("console.suppressions.lift") + ": orders");
+        browser.press(texts.get("console.suppressions.one")).press(texts.get("console.suppressions.lift") + ": orders");
         Eventually.until(() -> outbox.suppressions(null, 1).items().isEmpty());
-        resendAll(browser.openUrl(home + "mails?state=UNDELIVERED"), texts, "resend-skipped");
+        resendAll(browser.openUrl(home + "mails?state=UNDELIVERED"), texts, EMAILS, "resend-skipped");
 
         assertEachReceiptArrivesOnce("orders@mail.example");
     }
@@ -262,7 +338,8 @@ class ResendBrowserTest {
         browser.save("resend-call");
         browser.press("Send again");
         assertThat(arrived(1).getFirst().getSubject()).containsIgnoringCase("cancelled");
-        resendAll(browser.open(owner, "/console/mails?state=UNDELIVERED"), new Texts(Locale.ENGLISH), "resend-service");
+        browser.open(owner, "/console/mails?state=UNDELIVERED&kind=booking-confirmed");
+        resendAll(browser, new Texts(Locale.ENGLISH), EMAILS + 1, "resend-service");
 
         assertThat(browser.text()).contains("1 was skipped: The booking has changed");
         assertThat(arrived(EMAILS + 1))

@@ -155,8 +155,8 @@ class Format9UpgradeTest extends Format8UpgradeTest {
             Browser pages = new Browser(service.operator());
             assertThat(calls).hasSize(2).allMatch(pages.open("/studio/day")::contains);
 
-            String upTo = Browser.valueOf("upTo", pages.open("/console/resend"));
-            assertThat(pages.send("/console/resend", "upTo=" + upTo)).contains("6 copies were queued");
+            String before = Browser.valueOf("before", pages.open("/console/resend"));
+            assertThat(pages.send("/console/resend", "before=" + before)).contains("6 copies were queued");
 
             assertThat(database.column("select original_id from email_copy where copy_id not in ('"
                             + String.join("', '", released) + "')"))

@@ -1,6 +1,7 @@
 package dev.bookpost.wiring.outbox.internal;
 
 import dev.bookpost.domain.outbox.CaptureRepository;
+import dev.bookpost.domain.outbox.CapturedEmail;
 import dev.bookpost.domain.outbox.CapturedEmails;
 import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.Mail;
@@ -11,6 +12,7 @@ import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
 import dev.bookpost.smtp.outbox.internal.Subjects;
 import dev.bookpost.smtp.outbox.internal.mime.CopiedMessage;
 import dev.bookpost.smtp.outbox.provider.internal.CaptureReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,14 @@ public record EmailPreviews(MailPreview composer, PayloadCipher cipher) implemen
     @Override
     public Optional<String> subjectOf(Mail mail) {
         return cipher.decrypt(mail.contents()).map(mail::withContents).flatMap(Subjects::of);
+    }
+
+    @Override
+    public Optional<CapturedMessage> messageOf(Mail mail) {
+        return show(mail, Part.SOURCE)
+                .map(source -> source.getBytes(StandardCharsets.UTF_8))
+                .map(source -> CaptureReader.parse(
+                        new CapturedEmail(mail.id(), mail.recipient(), null, mail.dueAt(), source.length), source));
     }
 
     @Override

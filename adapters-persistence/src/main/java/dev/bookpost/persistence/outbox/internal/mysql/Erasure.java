@@ -97,6 +97,7 @@ final class Erasure {
             Sql.delete(db, SUPPRESSION.RECIPIENT, List.of(address));
         });
         KeyRanges.forEach(transactions, SUPPRESSION.RECIPIENT, this::eraseFromReplies);
+        KeyRanges.forEach(transactions, BOUNCE.EMAIL_ID, this::eraseFromExplanations);
     }
 
     private void eraseFromEmails(Function<DSLContext, List<UUID>> query) {
@@ -144,6 +145,18 @@ final class Erasure {
                 .forEach(row -> db.update(SUPPRESSION)
                         .set(SUPPRESSION.REPLY, without(row.getReply()))
                         .where(SUPPRESSION.RECIPIENT.eq(row.getRecipient()))
+                        .execute());
+    }
+
+    private void eraseFromExplanations(DSLContext db, Condition range) {
+        db.selectFrom(BOUNCE)
+                .where(
+                        range,
+                        DSL.position(DSL.lower(BOUNCE.EXPLANATION), address).gt(0))
+                .fetch()
+                .forEach(row -> db.update(BOUNCE)
+                        .set(BOUNCE.EXPLANATION, without(row.getExplanation()))
+                        .where(BOUNCE.EMAIL_ID.eq(row.getEmailId()), BOUNCE.TYPE.eq(row.getType()))
                         .execute());
     }
 

@@ -66,10 +66,17 @@ record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepo
                     .set(BOUNCE.TYPE, type.name())
                     .set(BOUNCE.STATUS, status)
                     .set(BOUNCE.AT_FORWARD, details.isAtForward())
+                    .set(BOUNCE.EXPLANATION, details.explanation())
+                    .set(BOUNCE.LISTED, details.isListed())
                     .set(BOUNCE.RECEIVED_AT, Sql.NOW)
                     .execute();
             if (type == BounceType.HARD) {
-                new Suppressions(db).add(recipient, emailId, StoreConventions.hardBounceReply(status), false);
+                new Suppressions(db)
+                        .add(
+                                recipient,
+                                emailId,
+                                StoreConventions.hardBounceReply(status, details.isListed()),
+                                details.source());
             }
             return true;
         });

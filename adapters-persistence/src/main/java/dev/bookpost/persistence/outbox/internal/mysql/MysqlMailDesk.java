@@ -22,6 +22,7 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
@@ -276,6 +277,16 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
                 .fetch(row ->
                         new Suppression(row.getRecipient(), row.getReply(), row.getSuppressedAt(), row.getEmailId()));
         return Page.of(rows, page, Suppression::address);
+    }
+
+    @Override
+    public Page<SuppressedAddress> searchSuppressed(String text, Page.Request page) {
+        return new Suppressions(db).search(text, page);
+    }
+
+    @Override
+    public List<SuppressedAddress> suppressedAmong(Collection<String> addresses) {
+        return new Suppressions(db).among(addresses);
     }
 
     @Override

@@ -71,7 +71,13 @@ final class MysqlResendRepository extends SqlResendRepository {
                             KEPT.PAYLOAD, KEPT.SHARED_PAYLOAD, KEPT.VERSION, KEPT.BULK, KEPT.EXPIRES_AT)),
             new ResendTables.Links(COPY.COPY_ID, COPY.ORIGINAL_ID, COPY.FIRST_ID, COPY.FIRST_SEQ, COPY.COPIED_AT),
             new ResendTables.Bounces(
-                    BOUNCE.EMAIL_ID, BOUNCE.TYPE, BOUNCE.STATUS, BOUNCE.RECEIVED_AT, BOUNCE.AT_FORWARD),
+                    BOUNCE.EMAIL_ID,
+                    BOUNCE.TYPE,
+                    BOUNCE.STATUS,
+                    BOUNCE.RECEIVED_AT,
+                    BOUNCE.AT_FORWARD,
+                    BOUNCE.LISTED,
+                    BOUNCE.EXPLANATION),
             SUPPRESSION.RECIPIENT,
             Sql.NOW);
 

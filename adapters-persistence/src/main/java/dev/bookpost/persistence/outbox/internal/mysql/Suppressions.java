@@ -5,8 +5,12 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DE
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
 
+import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress.Source;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Instant;
 import java.util.Collection;
@@ -14,6 +18,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,19 +26,36 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Suppressions(DSLContext db) {
 
+    /** Releases before 0.10 left only this sign that the provider has the address on its own list. */
+    private static final Condition WAS_NOT_SENT = DSL.exists(DSL.selectOne()
+            .from(DELIVERY)
+            .where(DELIVERY.EMAIL_ID.eq(SUPPRESSION.EMAIL_ID), DELIVERY.FAILURE.isNotNull()));
+
+    private static final Condition HAS_COMPLAINED = DSL.exists(DSL.selectOne()
+            .from(EMAIL)
+            .join(BOUNCE)
+            .on(BOUNCE.EMAIL_ID.eq(EMAIL.ID))
+            .where(EMAIL.RECIPIENT.eq(SUPPRESSION.RECIPIENT), BOUNCE.TYPE.eq(BounceType.COMPLAINT.name())));
+
     /** Suppresses the recipient of an email whose last reply said that the address does not exist. */
     void addRecipientOf(Mail mail) {
-        add(mail.recipient(), mail.id(), mail.log().getLast().text(), StoreConventions.wasRefusedAtRcpt(mail));
+        add(
+                mail.recipient(),
+                mail.id(),
+                mail.log().getLast().text(),
+                StoreConventions.wasRefusedAtRcpt(mail) ? Source.REFUSED : Source.LISTED);
     }
 
     /** Keeps the first reason, except that a bounce or a provider's list replaces a refusal. */
-    void add(String recipient, UUID emailId, String reply, boolean isRefusal) {
+    void add(String recipient, UUID emailId, String reply, Source source) {
+        boolean isRefusal = source == Source.REFUSED;
         Sql.insertIfAbsent(
                 db.insertInto(SUPPRESSION)
                         .set(SUPPRESSION.RECIPIENT, recipient)
                         .set(SUPPRESSION.EMAIL_ID, emailId)
                         .set(SUPPRESSION.REPLY, Sql.text(reply, SUPPRESSION.REPLY))
                         .set(SUPPRESSION.ONLY_REFUSED, isRefusal)
+                        .set(SUPPRESSION.LISTED, source == Source.LISTED)
                         .set(SUPPRESSION.SUPPRESSED_AT, Sql.NOW),
                 SUPPRESSION.RECIPIENT);
         if (!isRefusal) {
@@ -41,6 +63,7 @@ record Suppressions(DSLContext db) {
                     .set(SUPPRESSION.EMAIL_ID, emailId)
                     .set(SUPPRESSION.REPLY, Sql.text(reply, SUPPRESSION.REPLY))
                     .set(SUPPRESSION.ONLY_REFUSED, false)
+                    .set(SUPPRESSION.LISTED, source == Source.LISTED)
                     .where(isRefusalOf(recipient))
                     .execute();
         }
@@ -70,22 +93,45 @@ record Suppressions(DSLContext db) {
 
     List<String> unblockable(Instant since, Instant upTo, String afterAddress, int limit) {
         Condition hasBounced = DSL.exists(DSL.selectOne().from(BOUNCE).where(BOUNCE.EMAIL_ID.eq(SUPPRESSION.EMAIL_ID)));
-        Condition wasNotSent = DSL.exists(DSL.selectOne()
-                .from(DELIVERY)
-                .where(DELIVERY.EMAIL_ID.eq(SUPPRESSION.EMAIL_ID), DELIVERY.FAILURE.isNotNull()));
-        Condition hasComplained = DSL.exists(DSL.selectOne()
-                .from(EMAIL)
-                .join(BOUNCE)
-                .on(BOUNCE.EMAIL_ID.eq(EMAIL.ID))
-                .where(EMAIL.RECIPIENT.eq(SUPPRESSION.RECIPIENT), BOUNCE.TYPE.eq(BounceType.COMPLAINT.name())));
         return db.select(SUPPRESSION.RECIPIENT)
                 .from(SUPPRESSION)
                 .where(SUPPRESSION.RECIPIENT.gt(afterAddress), SUPPRESSION.SUPPRESSED_AT.between(since, upTo))
-                .and(SUPPRESSION.ONLY_REFUSED.isTrue().or(hasBounced.andNot(wasNotSent)))
-                .andNot(hasComplained)
+                .and(SUPPRESSION.ONLY_REFUSED.isTrue().or(hasBounced.andNot(WAS_NOT_SENT)))
+                .andNot(HAS_COMPLAINED)
                 .orderBy(SUPPRESSION.RECIPIENT)
                 .limit(limit)
                 .fetch(SUPPRESSION.RECIPIENT);
+    }
+
+    Page<SuppressedAddress> search(String text, Page.Request page) {
+        Condition isAfter = page.after() == null ? DSL.noCondition() : SUPPRESSION.RECIPIENT.gt(page.after());
+        Condition matches = text.isEmpty() ? DSL.noCondition() : SUPPRESSION.RECIPIENT.contains(text);
+        return Page.of(find(isAfter.and(matches), page.limit() + 1), page, SuppressedAddress::address);
+    }
+
+    List<SuppressedAddress> among(Collection<String> addresses) {
+        return find(SUPPRESSION.RECIPIENT.in(addresses), addresses.size());
+    }
+
+    private List<SuppressedAddress> find(Condition which, int limit) {
+        return db.select(
+                        SUPPRESSION.RECIPIENT,
+                        SUPPRESSION.REPLY,
+                        SUPPRESSION.SUPPRESSED_AT,
+                        SUPPRESSION.EMAIL_ID,
+                        SUPPRESSION.ONLY_REFUSED,
+                        DSL.field(SUPPRESSION.LISTED.isTrue().or(WAS_NOT_SENT)),
+                        DSL.field(HAS_COMPLAINED))
+                .from(SUPPRESSION)
+                .where(which)
+                .orderBy(SUPPRESSION.RECIPIENT)
+                .limit(limit)
+                .fetch(Records.mapping(
+                        (address, reply, at, emailId, isOnlyRefused, isListed, hasComplained) -> SuppressedAddress.of(
+                                new MailDesk.Suppression(address, reply, at, emailId),
+                                isOnlyRefused,
+                                isListed,
+                                hasComplained)));
     }
 
     private static Condition isRefusalOf(String recipient) {

@@ -8,10 +8,12 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -80,7 +82,13 @@ final class LossStatusQuery {
         Map<UUID, LossStatus> statuses = new HashMap<>();
         db.select(emails.id(), emails.recipient(), outcomes.state(), outcomes.reason(), outcomes.endedAt())
                 .select(outcomes.dismissedAt(), providerFailure, repairedUntil, ownLink)
-                .select(bounces.type(), bounces.status(), bounces.receivedAt(), bounces.atForward())
+                .select(
+                        bounces.type(),
+                        bounces.status(),
+                        bounces.receivedAt(),
+                        bounces.atForward(),
+                        bounces.listed(),
+                        bounces.explanation())
                 .from(
                         hasLinks
                                 ? joined.leftJoin(tableOf(links.copyId()))
@@ -94,17 +102,29 @@ final class LossStatusQuery {
 
     /** Takes an email's row, once for each of its bounces. */
     private LossStatus toStatus(List<Record> rows) {
-        Record email = rows.getFirst();
+        Record worst = Collections.max(rows, Comparator.comparingInt(this::weightOf));
+        BounceDetails details = new BounceDetails(
+                worst.get(bounces.explanation()),
+                Boolean.TRUE.equals(worst.get(bounces.atForward())),
+                rows.stream().anyMatch(row -> Boolean.TRUE.equals(row.get(bounces.listed()))));
         return new LossStatus(
-                lossOf(rows), email.get(outcomes.dismissedAt()), email.get(repairedUntil), email.get(ownLink) != null);
+                lossOf(rows, worst, details),
+                details,
+                worst.get(outcomes.dismissedAt()),
+                worst.get(repairedUntil),
+                worst.get(ownLink) != null);
     }
 
-    /** If an email has a soft and a hard bounce, the hard one gives the cause, and the earlier one the time. */
-    private @Nullable UndeliveredEmail lossOf(List<Record> rows) {
-        Record worst = rows.stream()
-                .filter(row -> BounceType.HARD.name().equals(row.get(bounces.type())))
-                .findAny()
-                .orElse(rows.getFirst());
+    /** A hard bounce says more than a soft one, unless it has no status. Then it only says that the provider has listed the address. */
+    private int weightOf(Record row) {
+        if (!BounceType.HARD.name().equals(row.get(bounces.type()))) {
+            return 1;
+        }
+        return row.get(bounces.status()) == null ? 0 : 2;
+    }
+
+    /** The bounce that says most gives the cause, and the earliest one the time. */
+    private @Nullable UndeliveredEmail lossOf(List<Record> rows, Record worst, BounceDetails details) {
         UUID id = worst.get(emails.id());
         String recipient = worst.get(emails.recipient());
         MailState state = MailState.valueOf(worst.get(outcomes.state()));
@@ -121,7 +141,6 @@ final class LossStatusQuery {
                 worst.get(bounces.status()),
                 Collections.min(
                         rows.stream().map(row -> row.get(bounces.receivedAt())).toList()));
-        return UndeliveredEmail.bounced(
-                id, recipient, bounce, worst.get(bounces.atForward()), worst.get(providerFailure), finishedAt);
+        return UndeliveredEmail.bounced(id, recipient, bounce, details, worst.get(providerFailure), finishedAt);
     }
 }

@@ -111,7 +111,9 @@ public record ResendTables(
             Field<String> type,
             Field<String> status,
             Field<Instant> receivedAt,
-            Field<Boolean> atForward) {}
+            Field<Boolean> atForward,
+            Field<Boolean> listed,
+            Field<String> explanation) {}
 
     static Table<?> tableOf(TableField<?, ?> column) {
         return requireNonNull(column.getTable());

@@ -209,6 +209,14 @@ public abstract class SqlResendRepository implements ResendRepository {
     }
 
     @Override
+    public Optional<Instant> keptUntil(UUID id) {
+        return db.select(kept.until())
+                .from(tableOf(kept.id()))
+                .where(kept.id().eq(id))
+                .fetchOptional(kept.until());
+    }
+
+    @Override
     public List<Link> linksOfCopies(Collection<UUID> ids) {
         return findLinks(links.copyId().in(ids));
     }

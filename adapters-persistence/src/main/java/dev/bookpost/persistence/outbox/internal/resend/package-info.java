@@ -1,2 +1,2 @@
-/** The SQL for kept contents and copies that all databases share. Start at {@code SqlResendRepository}. */
+/** The SQL for kept contents, copies and open losses that all databases share. Start at {@code SqlResendRepository} and {@code SqlLossRepository}. */
 package dev.bookpost.persistence.outbox.internal.resend;

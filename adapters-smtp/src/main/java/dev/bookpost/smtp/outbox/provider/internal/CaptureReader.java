@@ -43,11 +43,15 @@ public final class CaptureReader implements CapturedEmails {
             byte[] source = encoding.decode(stored.message())
                     .orElseThrow(() -> new IllegalStateException(
                             "The captured email was encrypted with a secret key that this process does not have."));
-            CapturedEmail email = decoded(stored.email());
-            return partsOf(email, source)
-                    .map(parts -> new CapturedMessage(email, parts.text(), parts.html(), attachmentsOf(parts), source))
-                    .orElseGet(() -> new CapturedMessage(email, null, null, List.of(), source));
+            return parse(decoded(stored.email()), source);
         });
+    }
+
+    /** Takes a message apart for display. One that cannot be parsed has only its source. */
+    public static CapturedMessage parse(CapturedEmail email, byte[] source) {
+        return partsOf(email, source)
+                .map(parts -> new CapturedMessage(email, parts.text(), parts.html(), attachmentsOf(parts), source))
+                .orElseGet(() -> new CapturedMessage(email, null, null, List.of(), source));
     }
 
     /** Returns those of From, To, Cc and Reply-To that the message has, decoded. */

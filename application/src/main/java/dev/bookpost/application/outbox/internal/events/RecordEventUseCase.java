@@ -19,6 +19,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent;
 import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent.Type;
+import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -82,8 +83,8 @@ public record RecordEventUseCase(
     }
 
     private RecordBounceUseCase.Result recordBounce(DeliveryEvent event, List<TrackingCode> codes) {
-        return recordBounce.process(
-                new BounceReport(event.recipient(), event.type().bounce(), event.status(), codes));
+        return recordBounce.processDetailed(new DetailedReport(
+                new BounceReport(event.recipient(), event.type().bounce(), event.status(), codes), event.details()));
     }
 
     /**

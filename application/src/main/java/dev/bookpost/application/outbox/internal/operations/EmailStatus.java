@@ -1,7 +1,9 @@
 package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import java.time.Instant;
@@ -24,6 +26,17 @@ public record EmailStatus(TrackedMail mail, @Nullable Delivery delivery, LossSta
     /** Whether it does not count as sent, although its recipient may have it. */
     public boolean mayHaveArrived() {
         return loss.mayHaveArrived(mail);
+    }
+
+    /** Returns why it bounced, was not sent by its provider or was skipped, or null if none of that happened. */
+    public @Nullable LossCause cause() {
+        if (loss.loss() != null) {
+            return loss.loss().cause();
+        }
+        if (mail.reason() == Reason.SUPPRESSED) {
+            return LossCause.SUPPRESSED;
+        }
+        return mail.bounced() ? LossCause.of(mail.bounce(), loss.bounce(), failure() != null) : null;
     }
 
     /** Returns when the email arrived, unless it also bounced. */

@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.health.Headline;
@@ -11,6 +12,7 @@ import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -50,6 +52,14 @@ public record LossQueries(DeskTransactions transactions) {
                         .map(ProblemRepository.Death::id)
                         .toList(),
                 List.of());
+    }
+
+    /** Returns why the email cannot be requeued, if it is dead and cannot. */
+    public Optional<MailDesk.Objection> objectionToRequeue(UUID id) {
+        MailDesk.DeadFilter one = new MailDesk.DeadFilter(MailDesk.Filter.ANY, List.of(id), null, null);
+        return transactions.manage(desk -> desk.findDead(one, 0, 1)).stream()
+                .flatMap(dead -> dead.objection().stream())
+                .findAny();
     }
 
     /** Returns the emails that expired after this time. Some may still be queued, because no process has ended them yet. */

@@ -271,6 +271,11 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
                 .map(row -> operator.mayReadContents() ? row : QuotedLinks.mask(row));
     }
 
+    /** Returns the queries that explain suppressions. */
+    public SuppressedAddresses suppressed() {
+        return new SuppressedAddresses(transactions, operator);
+    }
+
     /** Returns whether the address was suppressed. */
     public boolean liftSuppression(EmailAddress address) {
         return change(desk -> {

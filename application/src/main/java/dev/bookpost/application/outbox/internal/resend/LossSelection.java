@@ -37,7 +37,7 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
     static final int BATCH = 500;
 
     /** One of the chosen emails. */
-    public record Selected(TrackedMail email, LossCause cause, boolean mayHaveArrived) {}
+    public record Selected(TrackedMail email, LossCause cause, boolean mayHaveArrived, boolean isListed) {}
 
     private record Listed(List<UUID> ids, boolean isCut) {}
 
@@ -111,7 +111,11 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
         return find(desk, query, statuses.keySet()).stream()
                 .map(email -> {
                     LossStatus status = requireNonNull(statuses.get(email.id()));
-                    return new Selected(email, requireNonNull(status.loss()).cause(), status.mayHaveArrived(email));
+                    return new Selected(
+                            email,
+                            requireNonNull(status.loss()).cause(),
+                            status.mayHaveArrived(email),
+                            status.isListed());
                 })
                 .toList();
     }

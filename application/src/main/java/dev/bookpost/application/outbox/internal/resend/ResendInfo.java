@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param hidesContents whether it has contents that this operator may not see
  * @param refusal why no copy can go to its own recipient, or null
  * @param takesAddress whether this operator can send a copy to another address
+ * @param keptUntil null if the email is dead, or has no contents
  */
 @NullMarked
 public record ResendInfo(
@@ -28,6 +30,7 @@ public record ResendInfo(
         boolean hidesContents,
         @Nullable ResendRefusal refusal,
         boolean takesAddress,
+        @Nullable Instant keptUntil,
         Related related) {
 
     /**
@@ -51,7 +54,7 @@ public record ResendInfo(
     private static final int MOST_READ = 20;
 
     static ResendInfo withoutContents(ResendRefusal why, Related related) {
-        return new ResendInfo(why, false, why, false, related);
+        return new ResendInfo(why, false, why, false, null, related);
     }
 
     static ResendInfo read(Copier copier, UUID id, Operator operator) {
@@ -69,7 +72,13 @@ public record ResendInfo(
                 && !lineage.isForwarded()
                 && MessageContent.isPayloadOf(email)
                 && (refusal == null || refusal == ResendRefusal.SUPPRESSED);
-        return new ResendInfo(null, !operator.mayReadContentsOf(email), refusal, takesAddress, related);
+        return new ResendInfo(
+                null,
+                !operator.mayReadContentsOf(email),
+                refusal,
+                takesAddress,
+                copier.store().keptUntil(id).orElse(null),
+                related);
     }
 
     private static @Nullable ResendRefusal refusalOf(Copier copier, Lineage lineage) {

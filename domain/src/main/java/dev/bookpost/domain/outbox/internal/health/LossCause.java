@@ -2,7 +2,7 @@ package dev.bookpost.domain.outbox.internal.health;
 
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail.LossType;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.replies.BounceDiagnosis;
 import java.util.Optional;
 import java.util.Set;
@@ -25,10 +25,10 @@ public record LossCause(String key) {
     /** The address forwards to one that failed. It may also have a mailbox of its own, or forward to others. */
     public static final LossCause FORWARD = new LossCause("FORWARD");
 
-    /** The provider did not send it, because the address is on the provider's own suppression list. */
+    /** The address is on the provider's own suppression list, and no more is known. */
     public static final LossCause LISTED = new LossCause("LISTED");
 
-    /** The provider did not send it, for any other reason. */
+    /** The provider did not send it, for another reason. */
     public static final LossCause NOT_SENT = new LossCause("NOT_SENT");
 
     /** It was skipped, because its address is suppressed. */
@@ -36,14 +36,15 @@ public record LossCause(String key) {
 
     private static final Set<LossCause> NAMED = Set.of(HARD, SOFT, FORWARD, LISTED, NOT_SENT, SUPPRESSED);
 
-    static LossCause of(Bounce bounce, boolean isAtForward, boolean wasNotSent) {
+    /** Takes a bounce that is not a complaint. */
+    public static LossCause of(Bounce bounce, BounceDetails details, boolean wasNotSent) {
         if (bounce.type() == BounceType.HARD) {
-            return wasNotSent ? LISTED : HARD;
+            return wasNotSent || (details.isListed() && bounce.status() == null) ? LISTED : HARD;
         }
         if (wasNotSent) {
             return NOT_SENT;
         }
-        return isAtForward
+        return details.isAtForward()
                 ? FORWARD
                 : parse(String.valueOf(bounce.status()))
                         .filter(LossCause::isStatus)
@@ -59,12 +60,5 @@ public record LossCause(String key) {
     /** Whether the key is a status code. */
     public boolean isStatus() {
         return !NAMED.contains(this);
-    }
-
-    LossType type() {
-        if (equals(SUPPRESSED)) {
-            return LossType.SUPPRESSED;
-        }
-        return equals(LISTED) || equals(NOT_SENT) ? LossType.NOT_SENT : LossType.BOUNCED;
     }
 }

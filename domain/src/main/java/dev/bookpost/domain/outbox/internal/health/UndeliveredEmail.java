@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.internal.replies.BounceCause;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record UndeliveredEmail(
         UUID id,
         String recipient,
+        LossType type,
         LossCause cause,
         String detail,
         boolean isMailboxProblem,
@@ -40,14 +42,15 @@ public record UndeliveredEmail(
             UUID id,
             String recipient,
             Bounce bounce,
-            boolean isAtForward,
+            BounceDetails details,
             @Nullable String providerFailure,
             @Nullable Instant finishedAt) {
         String code = requireNonNullElse(bounce.status(), "");
         return new UndeliveredEmail(
                 id,
                 recipient,
-                LossCause.of(bounce, isAtForward, providerFailure != null),
+                providerFailure == null ? LossType.BOUNCED : LossType.NOT_SENT,
+                LossCause.of(bounce, details, providerFailure != null),
                 requireNonNullElse(providerFailure, code),
                 bounce.type() == BounceType.HARD || (providerFailure == null && BounceCause.isMailboxProblem(code)),
                 requireNonNullElse(finishedAt, bounce.at()),
@@ -55,10 +58,6 @@ public record UndeliveredEmail(
     }
 
     public static UndeliveredEmail suppressed(UUID id, String recipient, Instant at) {
-        return new UndeliveredEmail(id, recipient, LossCause.SUPPRESSED, "", true, at, at);
-    }
-
-    public LossType type() {
-        return cause.type();
+        return new UndeliveredEmail(id, recipient, LossType.SUPPRESSED, LossCause.SUPPRESSED, "", true, at, at);
     }
 }

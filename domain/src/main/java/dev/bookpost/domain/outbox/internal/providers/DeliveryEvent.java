@@ -2,6 +2,7 @@ package dev.bookpost.domain.outbox.internal.providers;
 
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param at when it happened, by the provider's clock; null if the event does not say
  * @param status the enhanced status code of a bounce, such as 5.1.1
  * @param reason the provider's words for a failure
+ * @param details what is stored with a bounce
  */
 @NullMarked
 public record DeliveryEvent(
@@ -24,7 +26,21 @@ public record DeliveryEvent(
         @Nullable Instant at,
         @Nullable String providerId,
         @Nullable String status,
-        @Nullable String reason) {
+        @Nullable String reason,
+        BounceDetails details) {
+
+    /** Returns an event without details. */
+    public DeliveryEvent(
+            Type type,
+            List<TrackingCode> codes,
+            String recipient,
+            @Nullable Instant at,
+            @Nullable String providerId,
+            @Nullable String status,
+            @Nullable String reason) {
+        this(type, codes, recipient, at, providerId, status, reason, BounceDetails.NONE);
+    }
+
     /** What happened. */
     public enum Type {
         /** Anything without a type of its own, such as a delay, an automatic reply or an open. */

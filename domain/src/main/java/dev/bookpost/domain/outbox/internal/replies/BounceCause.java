@@ -18,7 +18,8 @@ public enum BounceCause {
     UNREACHABLE("[45]\\.4\\.[127]", "could not be delivered in time", true),
     /** Gmail uses this status for its daily limit. */
     SENDING_LIMIT("5\\.4\\.5", "sending limit reached", false),
-    AUTHENTICATION("[45]\\.7\\.2[0-6]", "sender authentication failed", false),
+    /** Gmail uses 27 to 40 for SPF, DKIM, alignment and DMARC, and Microsoft the last two. */
+    AUTHENTICATION("[45]\\.7\\.(2[0-7]|3[0-2]|40|509|515)", "sender authentication failed", false),
     ADDRESS("[45]\\.1\\.\\d+", "address rejected", false),
     MAILBOX("[45]\\.2\\.\\d+", "mailbox error", false),
     MAIL_SYSTEM("[45]\\.3\\.\\d+", "mail system error", false),

@@ -1,14 +1,58 @@
 package dev.bookpost.domain.outbox.internal.replies;
 
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a report says about a failure, beyond its type and status.
  *
+ * @param explanation the server's own words, or null. A stranger wrote them, so they never go into a log or an alert
  * @param isAtForward whether the recipient's address exists, and forwards to the one that failed
+ * @param isListed whether the provider has the address on its own suppression list, as it does after any bounce that it calls permanent
  */
 @NullMarked
-public record BounceDetails(boolean isAtForward) {
+public record BounceDetails(@Nullable String explanation, boolean isAtForward, boolean isListed) {
 
-    public static final BounceDetails NONE = new BounceDetails(false);
+    public static final BounceDetails NONE = new BounceDetails(null, false, false);
+
+    private static final int MAX_LENGTH = 500;
+    private static final int MOST_READ = 4 * MAX_LENGTH;
+    private static final Pattern SPACE = Pattern.compile("[\\s\\p{Cc}]+");
+
+    /** The type of a Diagnostic-Code, such as "smtp;". Amazon SES's status can come before it. */
+    private static final Pattern TYPE = Pattern.compile("^([245]\\.\\d\\.\\d+ )?[A-Za-z][\\w-]{0,30} ?; ?");
+
+    private static final Pattern IN_LINK =
+            Pattern.compile("(?i)://|%2f%2f|\\bwww\\.|mailto:|\\w\\.[a-z0-9]{2,}+(:\\d+)?[/?#][^\\s)>\\]]");
+
+    /** Takes a Diagnostic-Code, or a provider's field that holds one. Other text of a report could quote the email. */
+    public static BounceDetails of(String diagnostic, boolean isAtForward, boolean isListed) {
+        String line = TYPE.matcher(SPACE.matcher(wholeWords(diagnostic, MOST_READ))
+                        .replaceAll(" ")
+                        .strip())
+                .replaceFirst("");
+        // A filter may quote a reset link, and a forged bounce may offer one to whoever reads it.
+        String withoutLinks = SPACE.splitAsStream(line)
+                .map(word -> IN_LINK.matcher(word).find() ? "[link]" : word)
+                .collect(Collectors.joining(" "));
+        String storable = wholeWords(withoutLinks.replaceAll("[^ -~]", "?"), MAX_LENGTH); // in any database encoding
+        return new BounceDetails(storable.isEmpty() ? null : storable, isAtForward, isListed);
+    }
+
+    /** Cuts between words, because erasure would not recognise a part of an address. */
+    private static String wholeWords(String text, int maxLength) {
+        return text.length() <= maxLength ? text : text.substring(0, Math.max(0, text.lastIndexOf(' ', maxLength)));
+    }
+
+    /** Returns why a hard bounce with these details suppresses its address. */
+    public SuppressedAddress.Source source() {
+        return isListed ? SuppressedAddress.Source.LISTED : SuppressedAddress.Source.BOUNCED;
+    }
+
+    @Override
+    public String toString() {
+        return "BounceDetails[isAtForward=" + isAtForward + ", isListed=" + isListed + "]";
+    }
 }

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,18 +18,20 @@ import org.jspecify.annotations.Nullable;
  * copy bounces, is skipped or dies, the copy is the loss. If an operator discards the copy, the receipt is open again.
  *
  * @param loss null unless the email bounced or was skipped. A dead, erased or otherwise discarded email has none
+ * @param bounce the details of its bounce, if it has one
  * @param repairedUntil null if no later copy repairs it, and {@link #STILL_REPAIRED} if one does. If all were discarded, this is when
  *     the last one was
  */
 @NullMarked
 public record LossStatus(
         @Nullable UndeliveredEmail loss,
+        BounceDetails bounce,
         @Nullable Instant dismissedAt,
         @Nullable Instant repairedUntil,
         boolean isCopy) {
 
     /** That of an email about which nothing is known. */
-    public static final LossStatus NONE = new LossStatus(null, null, null, false);
+    public static final LossStatus NONE = new LossStatus(null, BounceDetails.NONE, null, null, false);
 
     public static final Instant STILL_REPAIRED = Instant.parse("9999-01-01T00:00:00Z");
 
@@ -42,6 +45,11 @@ public record LossStatus(
         return isOpen()
                 && !requireNonNull(loss).at().isAfter(time)
                 && (repairedUntil == null || !repairedUntil.isAfter(time));
+    }
+
+    /** Whether the provider has put its recipient on the provider's own suppression list, as far as this email shows. */
+    public boolean isListed() {
+        return bounce.isListed() || (loss != null && loss.cause().equals(LossCause.LISTED));
     }
 
     /** Whether a later copy has taken its place. */

@@ -84,6 +84,9 @@ public interface ResendRepository {
     /** Returns the contents of a dead or finished email, or throws {@link ResendRefusedException} with why there are none. */
     StoredContents contentsOf(TrackedMail email);
 
+    /** Returns when a finished email's contents will be deleted, if any are kept. */
+    Optional<Instant> keptUntil(UUID id);
+
     /** Returns the links of those of these emails that are copies. */
     List<Link> linksOfCopies(Collection<UUID> ids);
 

@@ -1,0 +1,83 @@
+package dev.bookpost.http.outbox.internal;
+
+import dev.bookpost.application.outbox.internal.operations.EmailStatus;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.health.LossCause;
+import dev.bookpost.domain.outbox.internal.resend.LossStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What became of an email, in the words that a person would use. For example, an email whose state is {@code SENT} may have bounced.
+ *
+ * @param tone a CSS class
+ * @param detail says why, or is empty
+ */
+@NullMarked
+public record Outcome(String name, String tone, String icon, String detail) {
+
+    /** Names the outcome for one visitor. */
+    public static Outcome of(EmailStatus email, Words words) {
+        TrackedMail mail = email.mail();
+        LossCause cause = email.cause();
+        if (mail.state() == MailState.DEAD) {
+            return new Outcome(
+                    words.text("mail.state.DEAD"), "bad", "alert", words.text(Words.keyOfDeath(List.of(mail))));
+        }
+        if (mail.reason() == Reason.SUPPRESSED) {
+            return new Outcome(words.text("outcome.skipped"), "bad", "x", words.text("reason.SUPPRESSED"));
+        }
+        if (mail.state() != MailState.SENT) {
+            String icon = mail.finishedAt() == null ? "clock" : "x";
+            return new Outcome(words.text("mail.state." + mail.state()), "off", icon, whyNotSent(email, words));
+        }
+        return cause == null ? accepted(email, words) : undelivered(email, cause, words);
+    }
+
+    private static Outcome undelivered(EmailStatus email, LossCause cause, Words words) {
+        String why = cause.equals(LossCause.NOT_SENT) ? words.text("mail.failed") : words.cause(cause);
+        return new Outcome(
+                words.text(email.failure() == null ? "outcome.bounced" : "outcome.notSent"), "bad", "alert", why);
+    }
+
+    private static Outcome accepted(EmailStatus email, Words words) {
+        if (email.wasCaptured()) {
+            return new Outcome(words.text("attempt.captured"), "off", "x", "");
+        }
+        String complaint = email.mail().bounce() == null ? "" : words.text("bounce.COMPLAINT");
+        return new Outcome(
+                words.text(email.deliveredAt() == null ? "mail.state.SENT" : "mail.delivered"), "ok", "ok", complaint);
+    }
+
+    private static String whyNotSent(EmailStatus email, Words words) {
+        TrackedMail mail = email.mail();
+        if (mail.reason() != null) {
+            return email.loss().isRepaired() ? words.text("outcome.replaced") : words.text("reason." + mail.reason());
+        }
+        if (mail.bounce() != null) {
+            return words.bounce(mail.bounce());
+        }
+        boolean isLater =
+                mail.state() == MailState.PENDING && mail.nextAttemptAt().isAfter(words.now());
+        return isLater ? words.text("mail.state.later", words.dayAndClock(mail.nextAttemptAt())) : "";
+    }
+
+    /** Says whether the email is a copy, and whether it was resent or dismissed. */
+    public static String marksOf(EmailStatus email, Words words) {
+        LossStatus loss = email.loss();
+        List<String> keys = new ArrayList<>();
+        if (loss.isCopy()) {
+            keys.add("outcome.copy");
+        }
+        if (loss.isRepaired()) {
+            keys.add("outcome.resent");
+        } else if (loss.dismissedAt() != null) {
+            keys.add("outcome.dismissed");
+        }
+        return keys.stream().map(words::text).collect(Collectors.joining(" · "));
+    }
+}

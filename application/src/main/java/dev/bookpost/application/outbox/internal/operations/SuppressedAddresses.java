@@ -1,0 +1,44 @@
+package dev.bookpost.application.outbox.internal.operations;
+
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds suppressed addresses, with why they are. The links in replies are masked unless the operator may read contents. */
+@NullMarked
+public record SuppressedAddresses(DeskTransactions transactions, Operator operator) {
+
+    /** Returns those that contain the text, in alphabetical order. */
+    public Page<SuppressedAddress> search(String text, Page.Request page) {
+        return transactions
+                .manage(desk -> desk.searchSuppressed(text.toLowerCase(Locale.ROOT), page))
+                .map(this::masked);
+    }
+
+    /** Returns those of the addresses that are suppressed. */
+    public Map<String, SuppressedAddress> among(Collection<String> addresses) {
+        Set<String> known =
+                addresses.stream().filter(address -> !address.isEmpty()).collect(Collectors.toSet());
+        return known.isEmpty()
+                ? Map.of()
+                : transactions.manage(desk -> desk.suppressedAmong(known)).stream()
+                        .collect(Collectors.toMap(SuppressedAddress::address, this::masked));
+    }
+
+    /** Returns the address if it is suppressed. */
+    public Optional<SuppressedAddress> find(String address) {
+        return Optional.ofNullable(among(List.of(address)).get(address));
+    }
+
+    private SuppressedAddress masked(SuppressedAddress found) {
+        return operator.mayReadContents() ? found : found.masked();
+    }
+}
