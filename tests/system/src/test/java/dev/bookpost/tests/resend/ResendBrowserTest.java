@@ -216,7 +216,7 @@ class ResendBrowserTest {
                 "virtual_mailbox_maps = inline:{" + SENDER + "=studio/, @home.example=customers/}",
                 "virtual_alias_maps = inline:{{moved@home.example = moved@home.example moved@old-job.example}}",
                 "transport_maps = inline:{{full.example = error:5.2.2 Over quota}, {old-job.example = error:5.1.1 Gone}}");
-        String url = TestDatabase.createEmpty("week_of_losses");
+        String url = TestDatabase.createEmpty("week_of_losses_" + language);
         String home = startShop(url);
         StoreUnderTest database = running.add(new StoreUnderTest(url));
         lose("Newsletter", "ann@full.example", "bob@full.example");
