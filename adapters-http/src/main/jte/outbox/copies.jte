@@ -7,7 +7,7 @@
 !{var later = related.later();}
 !{var loss = shown.email().loss();}
 @if(related.originalId() != null)
-  <p>${words.text(related.isForwarded() ? "resend.isForwarded" : "resend.isCopy")} <a href="${visit.link("/mails")}/${related.originalId().toString()}">${words.text("resend.original")}</a></p>
+  <p>${words.text(related.isSideCopy() ? "resend.isSideCopy" : "resend.isCopy")} <a href="${visit.link("/mails")}/${related.originalId().toString()}">${words.text("resend.original")}</a></p>
 @endif
 @for(var copy : related.copies())
   <p class="line"><a href="${visit.link("/mails")}/${copy.id().toString()}">${words.text("resend.copy", copy.recipient(), words.recent(copy.enqueuedAt()))}</a>@template.outbox.state(words = words, email = shown.statusOf(copy))</p>

@@ -115,8 +115,8 @@ public final class JooqBounceRepository implements BounceRepository {
             if (email == null) {
                 deleteExplanations(db, List.of(emailId));
             } else if (type == BounceType.HARD) {
-                String reply = StoreConventions.hardBounceReply(status, details.isListed());
-                new Suppressions(db).add(email.value1(), emailId, email.value2(), reply, details.source());
+                String reply = StoreConventions.hardBounceReply(status, details);
+                new Suppressions(db).add(email.value1(), emailId, email.value2(), reply, false, details.isListed());
             }
             return true;
         });

@@ -63,6 +63,7 @@ final class JooqResendRepository extends SqlResendRepository {
             new ResendTables.Outcomes(
                     EMAIL.STATE,
                     EMAIL.REASON,
+                    EMAIL.UNCERTAIN,
                     EMAIL.FINISHED_AT,
                     EMAIL.DISMISSED_AT,
                     DSL.field(DSL.select(EMAIL_DELIVERY.FAILURE)
@@ -173,10 +174,12 @@ final class JooqResendRepository extends SqlResendRepository {
                 .set(EMAIL_OUTBOX.BULK, copy.contents().bulk())
                 .set(EMAIL_OUTBOX.EXPIRES_AT, copy.contents().expiresAt())
                 .execute();
-        if (copy.discardsOriginal()) {
-            History.receive(db, EMAIL_OUTBOX.ID.eq(original.id()), MailState.DISCARDED, Reason.OPERATOR);
-        }
         return id;
+    }
+
+    @Override
+    public void discard(List<UUID> ids) {
+        History.receive(db, EMAIL_OUTBOX.ID.in(ids), MailState.DISCARDED, Reason.OPERATOR);
     }
 
     @Override

@@ -11,7 +11,6 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
-import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress.Source;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Instant;
 import java.util.Collection;
@@ -41,24 +40,25 @@ record Suppressions(DSLContext db) {
 
     /** Suppresses the recipient of an email whose last reply said that the address does not exist. */
     void addRecipientOf(Mail mail) {
-        add(
-                mail.recipient(),
-                mail.id(),
-                mail.reference(),
-                mail.log().getLast().text(),
-                StoreConventions.wasRefusedAtRcpt(mail) ? Source.REFUSED : Source.LISTED);
+        boolean isRefusal = StoreConventions.wasRefusedAtRcpt(mail); // or else the provider has answered from its list
+        add(mail.recipient(), mail.id(), mail.reference(), mail.log().getLast().text(), isRefusal, !isRefusal);
     }
 
     /** Keeps the first reason, except that a bounce or a provider's list replaces a refusal. */
-    void add(String recipient, UUID emailId, @Nullable UUID reference, String reply, Source source) {
-        boolean isRefusal = source == Source.REFUSED;
+    void add(
+            String recipient,
+            UUID emailId,
+            @Nullable UUID reference,
+            String reply,
+            boolean isRefusal,
+            boolean isListed) {
         var record = db.newRecord(EMAIL_SUPPRESSION);
         record.setRecipient(recipient);
         record.setEmailId(emailId);
         record.setReference(reference);
         record.setReply(reply);
         record.setOnlyRefused(isRefusal);
-        record.setListed(source == Source.LISTED);
+        record.setListed(isListed);
         int added = db.insertInto(EMAIL_SUPPRESSION)
                 .set(record)
                 .onConflictDoNothing()
@@ -126,18 +126,20 @@ record Suppressions(DSLContext db) {
                         EMAIL_SUPPRESSION.SUPPRESSED_AT,
                         EMAIL_SUPPRESSION.EMAIL_ID,
                         EMAIL_SUPPRESSION.ONLY_REFUSED,
-                        DSL.field(EMAIL_SUPPRESSION.LISTED.isTrue().or(WAS_NOT_SENT)),
+                        EMAIL_SUPPRESSION.LISTED,
+                        DSL.field(WAS_NOT_SENT),
                         DSL.field(HAS_COMPLAINED))
                 .from(EMAIL_SUPPRESSION)
                 .where(which)
                 .orderBy(EMAIL_SUPPRESSION.RECIPIENT)
                 .limit(limit)
                 .fetch(Records.mapping(
-                        (address, reply, at, emailId, isOnlyRefused, isListed, hasComplained) -> SuppressedAddress.of(
-                                new MailDesk.Suppression(address, reply, at, emailId),
-                                isOnlyRefused,
-                                isListed,
-                                hasComplained)));
+                        (address, reply, at, emailId, isOnlyRefused, isListed, wasNotSent, hasComplained) ->
+                                new SuppressedAddress(
+                                        new MailDesk.Suppression(address, reply, at, emailId),
+                                        StoreConventions.sourceOf(reply, isOnlyRefused, isListed, wasNotSent),
+                                        isListed || wasNotSent,
+                                        hasComplained)));
     }
 
     private static Condition isRefusalOf(String recipient) {

@@ -283,7 +283,7 @@ public interface MailDesk {
         return new Page<>(
                 all.items().stream()
                         .filter(row -> row.address().contains(text))
-                        .map(row -> SuppressedAddress.of(row, false, false, false))
+                        .map(row -> new SuppressedAddress(row, SuppressedAddress.Source.BOUNCED, false, false))
                         .toList(),
                 all.next());
     }

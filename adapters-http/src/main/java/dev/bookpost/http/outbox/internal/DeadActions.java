@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record DeadActions(BulkForm form) {
 
+    private static final int MOST_GROUPED = MailDesk.MOST_COUNTED - 1;
+
     ConsoleResponse ask() {
         Visit visit = form.visit();
         boolean sends = form.action().sends();
@@ -29,10 +31,17 @@ record DeadActions(BulkForm form) {
         select(query, before, true)
                 .forEach(
                         visit.operations(),
-                        MailDesk.MOST_COUNTED - 1,
+                        MOST_GROUPED,
                         batch -> summary.add(batch.stream().map(this::itemOf).toList()));
         Operations.Plan plan = visit.operations().plan(select(query, before, !sends), sends);
         BulkResult result = plan.result();
+        if (sends && summary.emails() >= MOST_GROUPED) {
+            summary.setPossibleArrivals(visit.operations()
+                            .plan(select(query, before, true), false)
+                            .result()
+                            .matched()
+                    - result.matched());
+        }
         int found = result.matched() + summary.possibleArrivals();
         Map<String, List<String>> fields = form.fieldsFor(
                 query,

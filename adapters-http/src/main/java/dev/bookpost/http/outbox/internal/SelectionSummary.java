@@ -156,6 +156,11 @@ public final class SelectionSummary {
         return possibleArrivals;
     }
 
+    /** Takes their number among all selected emails, if it has been given only some of those. */
+    void setPossibleArrivals(int count) {
+        possibleArrivals = Math.max(0, count);
+    }
+
     /** Counts the emails whose recipient has a later one with the same reference, if the action would send them. */
     public int overtaken() {
         return overtaken;

@@ -6,7 +6,9 @@ import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.replies.Captures;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress.Source;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +53,8 @@ public final class StoreConventions {
         }
     };
 
+    private static final String DOES_NOT_EXIST = "Bounced: the address does not exist";
+
     private StoreConventions() {}
 
     /** Stores a shared number in the time column of the alerts' table, which therefore needs no migration. */
@@ -85,14 +89,20 @@ public final class StoreConventions {
         return mail.suppressed() && !Captures.wasCaptured(mail);
     }
 
-    /** Returns the reason that is stored with the suppression after a hard bounce. Without a status, the address may well exist. */
-    public static String hardBounceReply(@Nullable String status, boolean isListed) {
-        if (status != null) {
-            return "Bounced: the address does not exist (" + status + ")";
+    /** Returns the reason that is stored with the suppression after a hard bounce. */
+    public static String hardBounceReply(@Nullable String status, BounceDetails details) {
+        if (details.saysOnlyListed(status)) {
+            return "The address is on the provider's suppression list";
         }
-        return isListed
-                ? "The address is on the provider's suppression list"
-                : "Bounced: the address does not exist or is on the provider's suppression list";
+        return DOES_NOT_EXIST + (status == null ? " or is on the provider's suppression list" : " (" + status + ")");
+    }
+
+    /** Returns why an address is suppressed. A provider also lists the addresses that do not exist, and then that is the reason. */
+    public static Source sourceOf(String reply, boolean isOnlyRefused, boolean isListed, boolean wasNotSent) {
+        if (wasNotSent || (isListed && !reply.startsWith(DOES_NOT_EXIST))) {
+            return Source.LISTED;
+        }
+        return isOnlyRefused ? Source.REFUSED : Source.BOUNCED;
     }
 
     /**

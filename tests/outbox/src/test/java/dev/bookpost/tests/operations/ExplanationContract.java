@@ -127,6 +127,21 @@ abstract class ExplanationContract extends StoreFixture {
         assertThat(database.dump()).doesNotContain("very long");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "https://shop.example/reset?token=\r\n  s3cret",
+                "/reset?token=s3cret",
+                "hxxps[:]//shop[.]example/r?t=s3cret"
+            })
+    void a_link_is_removed_even_if_it_is_folded_or_disguised(String link) throws IOException {
+        UUID id = send(welcome(ANN));
+
+        bounce("5.7.1", "550 Bad URI " + link + " found");
+
+        assertThat(explanationOf(id)).isEqualTo("550 Bad URI [link] found");
+    }
+
     @Test
     void erasure_removes_the_address_from_the_explanations_of_other_emails() throws IOException {
         UUID id = send(welcome(BOB));

@@ -159,6 +159,17 @@ public abstract class SupportContract extends ExplanationContract {
                 .endsWith("lifted=listed");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ses", "resend", "postmark"})
+    void a_mistyped_address_is_called_that_although_the_provider_lists_it_too(String provider) {
+        UUID id = send(welcome(ANN));
+
+        post(provider, StandIn.Event.HARD_BOUNCE, json -> json.replace("5.1.1", ""));
+
+        assertThat(pageOf(id)).contains("Bounced The address does not exist", "If it was mistyped", "clear it from");
+        assertThat(console.page("/suppressions")).contains("A bounce said", "Clear it there first");
+    }
+
     @Test
     void a_search_under_suppressions_changes_nothing_and_says_why_and_since_when() throws IOException {
         send(welcome(ANN));

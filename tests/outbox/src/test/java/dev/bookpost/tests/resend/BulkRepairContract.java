@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.outbox.EmailFilter;
@@ -70,6 +71,54 @@ abstract class BulkRepairContract extends OpenLossContract {
         losesItsReply(welcome(ANN).kind("invoice"));
 
         assertThat(outbox.requeueAll(EmailFilter.all(), null, false).done()).isOne();
+    }
+
+    @Test
+    void an_email_may_have_arrived_if_its_discarded_copy_may_have() {
+        outbox = builder().holdUncertain("invoice").build();
+        UUID copy = outbox.resend(bounced(welcome(ANN).kind("invoice"))).id();
+        losesItsReply(welcome(BOB).kind("invoice"));
+
+        outbox.discard(copy);
+
+        assertThat(losses.run("do=resend-all"))
+                .contains("No copies were queued", "1 was skipped: The email may have arrived");
+    }
+
+    @Test
+    void a_dead_copy_is_not_sent_once_a_later_copy_has_taken_its_place() {
+        UUID original = bounced(welcome(ANN));
+        UUID diesFirst = die(outbox.resend(original).id());
+        UUID diesLater = outbox.resend(original).id();
+        UUID last = outbox.resend(original).id();
+        die(diesLater);
+        assertThat(deliver()).hasSize(1);
+
+        assertThat(status(diesFirst).state()).isEqualTo(MailState.DISCARDED);
+        assertThat(losses.ask("do=requeue-all")).contains("Nothing to resend", "A newer email has replaced it");
+        assertThat(console.page("/mails/" + diesLater))
+                .contains("mails/" + last)
+                .doesNotContain("value=\"requeue\"");
+    }
+
+    @Test
+    void a_copy_from_the_originals_page_is_refused_if_its_bounced_copy_was_resent_meanwhile() {
+        UUID original = bounced(welcome(ANN));
+        UUID copy = outbox.resend(original).id();
+        deliver();
+        bounce(copy);
+        String form = "do=copy&" + ConsoleClient.hiddenFieldsOf(console.page("/mails/" + original));
+        List<CompletableFuture<Integer>> other = new ArrayList<>();
+
+        interruptedBy(() -> {
+                    other.add(CompletableFuture.supplyAsync(
+                            () -> console.post("/mails/" + original, form).status()));
+                    Eventually.until(database::hasLockWait);
+                })
+                .resendAll(ALL, false);
+
+        assertThat(other.getFirst().join()).isEqualTo(409);
+        assertThat(deliver()).hasSize(1);
     }
 
     @Test

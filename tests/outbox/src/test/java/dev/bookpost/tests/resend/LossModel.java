@@ -42,6 +42,11 @@ final class LossModel {
             purpose = repairs ? original.purpose : id;
         }
 
+        void discard(int today) {
+            fate = Fate.DISCARDED;
+            day = today;
+        }
+
         boolean descendsFrom(Set<UUID> purposes) {
             return purposes.contains(purpose) || (original != null && original.descendsFrom(purposes));
         }
@@ -61,17 +66,33 @@ final class LossModel {
                 .toList();
     }
 
-    boolean isOpen(Email email) {
-        boolean isRepaired = emails.subList(emails.indexOf(email) + 1, emails.size()).stream()
-                .anyMatch(later -> later.purpose.equals(email.purpose) && later.fate != Fate.DISCARDED);
-        return email.fate == Fate.UNDELIVERED && !email.isErased && !email.isDismissed && !isRepaired;
+    private boolean isLater(Email one, Email other) {
+        return emails.indexOf(one) > emails.indexOf(other);
     }
 
-    void erase(String address) {
+    boolean isRepaired(Email email) {
+        return emails.stream()
+                .anyMatch(copy ->
+                        copy.purpose.equals(email.purpose) && isLater(copy, email) && copy.fate != Fate.DISCARDED);
+    }
+
+    boolean isOpen(Email email) {
+        return email.fate == Fate.UNDELIVERED && !email.isErased && !email.isDismissed && !isRepaired(email);
+    }
+
+    void erase(String address, int today) {
         List<Email> own = all(email -> email.recipient.equals(address));
         Set<UUID> purposes = own.stream().map(email -> email.purpose).collect(Collectors.toSet());
         own.forEach(email -> email.isErased = true);
-        all(email -> email.descendsFrom(purposes) && email.fate != Fate.QUEUED && email.fate != Fate.DEAD)
-                .forEach(email -> email.hasContents = false);
+        for (Email relative : all(email -> email.descendsFrom(purposes))) {
+            boolean isUnfinished = relative.fate == Fate.QUEUED || relative.fate == Fate.DEAD;
+            boolean isLaterCorrection = purposes.contains(relative.purpose)
+                    && own.stream()
+                            .noneMatch(erased -> erased.purpose.equals(relative.purpose) && isLater(erased, relative));
+            if (isUnfinished && !isLaterCorrection) {
+                relative.discard(today);
+            }
+            relative.hasContents &= isUnfinished && isLaterCorrection;
+        }
     }
 }

@@ -65,11 +65,13 @@ public abstract class MixedLossesContract extends BulkRepairContract {
                 this::copyOne,
                 this::copyOne,
                 this::discardOne,
+                this::requeueAllDead,
                 this::openConfirmation,
                 this::openConfirmation,
                 this::confirmTogether,
                 this::eraseOrAge);
-        for (int step = 0; step < STEPS; step++) {
+        for (int step = 0; step < STEPS || !hasDismissedAndCopied(); step++) {
+            assertThat(step).as("steps without a dismissal or a copy").isLessThan(10 * STEPS);
             pick(steps).orElseThrow().run();
             shown.forEach(each -> each.emails().removeIf(email -> !model.isOpen(email)));
             assertThat(losses.undelivered())
@@ -79,7 +81,11 @@ public abstract class MixedLossesContract extends BulkRepairContract {
                 assertThatCountsEqualTheirLists();
             }
         }
-        assertThat(model.emails).anyMatch(email -> email.isDismissed).anyMatch(email -> email.original != null);
+    }
+
+    private boolean hasDismissedAndCopied() {
+        return model.emails.stream().anyMatch(email -> email.isDismissed)
+                && model.emails.stream().anyMatch(email -> email.original != null);
     }
 
     private void assertThatCountsEqualTheirLists() {
@@ -157,9 +163,8 @@ public abstract class MixedLossesContract extends BulkRepairContract {
                     original.subject,
                     original,
                     repairs));
-            if (repairs && original.fate == Fate.DEAD) {
-                end(original);
-            }
+            model.all(email -> repairs && email.fate == Fate.DEAD && email.purpose.equals(original.purpose))
+                    .forEach(email -> email.discard(today));
         });
     }
 
@@ -167,13 +172,23 @@ public abstract class MixedLossesContract extends BulkRepairContract {
         pick(model.all(email -> email.fate == Fate.QUEUED || email.fate == Fate.DEAD))
                 .ifPresent(email -> {
                     outbox.discard(email.id);
-                    end(email);
+                    email.discard(today);
                 });
     }
 
-    private void end(Email discarded) {
-        discarded.fate = Fate.DISCARDED;
-        discarded.day = today;
+    private void requeueAllDead() {
+        List<Email> expected = model.all(email -> email.fate == Fate.DEAD && !model.isRepaired(email));
+        String question = losses.ask("do=requeue-all");
+        if (question.contains("name=\"before\"")) {
+            losses.confirm(question, "");
+        }
+        expected.forEach(email -> email.fate = Fate.QUEUED);
+        assertThatOnlyTheExpectedAreQueued();
+    }
+
+    private void assertThatOnlyTheExpectedAreQueued() {
+        assertThat(losses.listed("?state=WAITING"))
+                .containsExactlyInAnyOrderElementsOf(ids(model.all(email -> email.fate == Fate.QUEUED)));
     }
 
     private void openConfirmation() {
@@ -212,9 +227,7 @@ public abstract class MixedLossesContract extends BulkRepairContract {
             copies.forEach(id -> model.add(new Email(id, email.recipient, email.subject, email, true)));
             email.isDismissed = copies.isEmpty() && actions.contains(false);
         }
-        assertThat(losses.listed("?state=WAITING"))
-                .as("nothing else was resent")
-                .containsExactlyInAnyOrderElementsOf(ids(model.all(email -> email.fate == Fate.QUEUED)));
+        assertThatOnlyTheExpectedAreQueued();
     }
 
     private List<UUID> newCopiesOf(Email email) {
@@ -232,12 +245,12 @@ public abstract class MixedLossesContract extends BulkRepairContract {
         if (random.nextInt(3) == 0) {
             String address = pick(PEOPLE).orElseThrow();
             outbox.erase(address);
-            model.erase(address);
+            model.erase(address, today);
             return;
         }
         model.all(email -> email.fate == Fate.DEAD).forEach(email -> {
             outbox.discard(email.id);
-            end(email);
+            email.discard(today);
         });
         shown.clear(); // their times are not moved
         today += 4;

@@ -257,6 +257,23 @@ abstract class OpenLossContract extends ResendAllContract {
     }
 
     @Test
+    void erasure_discards_unfinished_copies_unless_they_correct_the_erased_address() {
+        UUID invoice = bounced(welcome("typo@mail.example").text("s3cret"));
+        submit(invoice, "do=copy&address=" + OPERATOR);
+        die(losses.listed("?state=WAITING").getFirst());
+        UUID corrected = outbox.resend(invoice, ANN).id();
+        deliver();
+        UUID bobs = bounced(welcome(ANN).subject("for Bob"));
+        outbox.resend(bobs, BOB);
+        submit(corrected, "do=copy&address=" + OPERATOR);
+
+        outbox.erase(ANN);
+
+        assertThat(deliver()).containsExactly("for Bob");
+        assertThat(database.dump()).doesNotContain("s3cret");
+    }
+
+    @Test
     void erasing_the_address_of_a_test_leaves_the_customers_email() {
         UUID original = bounced(welcome(ANN).subject("receipt"));
         submit(original, "do=copy&address=" + OPERATOR);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Resend all, under Undelivered, on every database. */
 abstract class ResendAllContract extends CopyContract {
-    private static final LossSelection ALL =
+    static final LossSelection ALL =
             new LossSelection(EmailQuery.of(MailDesk.Filter.ANY), null, LossFilter.ANY, Instant.MAX);
 
     private String resendAll(String filter) {

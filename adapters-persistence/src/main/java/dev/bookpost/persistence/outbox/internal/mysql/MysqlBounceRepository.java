@@ -75,8 +75,9 @@ record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepo
                         .add(
                                 recipient,
                                 emailId,
-                                StoreConventions.hardBounceReply(status, details.isListed()),
-                                details.source());
+                                StoreConventions.hardBounceReply(status, details),
+                                false,
+                                details.isListed());
             }
             return true;
         });

@@ -57,6 +57,7 @@ final class MysqlResendRepository extends SqlResendRepository {
             new ResendTables.Outcomes(
                     EMAIL.STATE,
                     EMAIL.REASON,
+                    EMAIL.UNCERTAIN,
                     EMAIL.NEXT_ATTEMPT_AT,
                     EMAIL.DISMISSED_AT,
                     DSL.field(DSL.select(DELIVERY.FAILURE).from(DELIVERY).where(DELIVERY.EMAIL_ID.eq(EMAIL.ID)))),
@@ -188,10 +189,12 @@ final class MysqlResendRepository extends SqlResendRepository {
                 .set(EMAIL.LOG, "[]")
                 .set(EMAIL.SUBJECT, copy.keptSubject())
                 .execute();
-        if (copy.discardsOriginal()) {
-            new EmailWrites(db).discard(List.of(original.id()), Reason.OPERATOR);
-        }
         return id;
+    }
+
+    @Override
+    public void discard(List<UUID> ids) {
+        new EmailWrites(db).discard(Sql.lock(db, EMAIL.ID, ids, Lane.IS_UNFINISHED), Reason.OPERATOR);
     }
 
     @Override

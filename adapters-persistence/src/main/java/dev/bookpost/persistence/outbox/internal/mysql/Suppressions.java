@@ -10,7 +10,6 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
-import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress.Source;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Instant;
 import java.util.Collection;
@@ -39,23 +38,19 @@ record Suppressions(DSLContext db) {
 
     /** Suppresses the recipient of an email whose last reply said that the address does not exist. */
     void addRecipientOf(Mail mail) {
-        add(
-                mail.recipient(),
-                mail.id(),
-                mail.log().getLast().text(),
-                StoreConventions.wasRefusedAtRcpt(mail) ? Source.REFUSED : Source.LISTED);
+        boolean isRefusal = StoreConventions.wasRefusedAtRcpt(mail); // or else the provider has answered from its list
+        add(mail.recipient(), mail.id(), mail.log().getLast().text(), isRefusal, !isRefusal);
     }
 
     /** Keeps the first reason, except that a bounce or a provider's list replaces a refusal. */
-    void add(String recipient, UUID emailId, String reply, Source source) {
-        boolean isRefusal = source == Source.REFUSED;
+    void add(String recipient, UUID emailId, String reply, boolean isRefusal, boolean isListed) {
         Sql.insertIfAbsent(
                 db.insertInto(SUPPRESSION)
                         .set(SUPPRESSION.RECIPIENT, recipient)
                         .set(SUPPRESSION.EMAIL_ID, emailId)
                         .set(SUPPRESSION.REPLY, Sql.text(reply, SUPPRESSION.REPLY))
                         .set(SUPPRESSION.ONLY_REFUSED, isRefusal)
-                        .set(SUPPRESSION.LISTED, source == Source.LISTED)
+                        .set(SUPPRESSION.LISTED, isListed)
                         .set(SUPPRESSION.SUPPRESSED_AT, Sql.NOW),
                 SUPPRESSION.RECIPIENT);
         if (!isRefusal) {
@@ -63,7 +58,7 @@ record Suppressions(DSLContext db) {
                     .set(SUPPRESSION.EMAIL_ID, emailId)
                     .set(SUPPRESSION.REPLY, Sql.text(reply, SUPPRESSION.REPLY))
                     .set(SUPPRESSION.ONLY_REFUSED, false)
-                    .set(SUPPRESSION.LISTED, source == Source.LISTED)
+                    .set(SUPPRESSION.LISTED, isListed)
                     .where(isRefusalOf(recipient))
                     .execute();
         }
@@ -120,18 +115,20 @@ record Suppressions(DSLContext db) {
                         SUPPRESSION.SUPPRESSED_AT,
                         SUPPRESSION.EMAIL_ID,
                         SUPPRESSION.ONLY_REFUSED,
-                        DSL.field(SUPPRESSION.LISTED.isTrue().or(WAS_NOT_SENT)),
+                        SUPPRESSION.LISTED,
+                        DSL.field(WAS_NOT_SENT),
                         DSL.field(HAS_COMPLAINED))
                 .from(SUPPRESSION)
                 .where(which)
                 .orderBy(SUPPRESSION.RECIPIENT)
                 .limit(limit)
                 .fetch(Records.mapping(
-                        (address, reply, at, emailId, isOnlyRefused, isListed, hasComplained) -> SuppressedAddress.of(
-                                new MailDesk.Suppression(address, reply, at, emailId),
-                                isOnlyRefused,
-                                isListed,
-                                hasComplained)));
+                        (address, reply, at, emailId, isOnlyRefused, isListed, wasNotSent, hasComplained) ->
+                                new SuppressedAddress(
+                                        new MailDesk.Suppression(address, reply, at, emailId),
+                                        StoreConventions.sourceOf(reply, isOnlyRefused, isListed, wasNotSent),
+                                        isListed || wasNotSent,
+                                        hasComplained)));
     }
 
     private static Condition isRefusalOf(String recipient) {

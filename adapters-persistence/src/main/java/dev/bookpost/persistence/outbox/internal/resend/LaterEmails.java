@@ -33,7 +33,7 @@ record LaterEmails(DSLContext db, ResendTables tables, boolean hasLinks) {
             UUID reference, String recipient, @Nullable String group, long seq) {}
 
     /** Returns those of the emails that a later one has overtaken. A copy has the place of the email that the application enqueued. */
-    Set<UUID> overtake(List<TrackedMail> selected) {
+    Set<UUID> overtakenAmong(List<TrackedMail> selected) {
         List<TrackedMail> withReference = selected.stream()
                 .filter(email -> !email.reference().equals(email.id()))
                 .toList();

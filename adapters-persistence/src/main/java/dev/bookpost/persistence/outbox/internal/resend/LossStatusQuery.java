@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
@@ -41,8 +42,10 @@ final class LossStatusQuery {
     private final ResendTables.Outcomes outcomes;
     private final ResendTables.Bounces bounces;
     private final ResendTables.Links links;
+    private final Table<?> later;
     private final Field<String> providerFailure;
     private final Field<Instant> repairedUntil;
+    private final Field<Integer> uncertainCopies;
     private final Field<UUID> ownLink;
     private final boolean hasLinks;
 
@@ -54,25 +57,39 @@ final class LossStatusQuery {
         outcomes = tables.outcomes();
         bounces = tables.bounces();
         links = tables.links();
+        later = tableOf(links.copyId()).as("later");
         providerFailure = outcomes.providerFailure().as("provider_failure");
         repairedUntil = (hasLinks ? endOfRepairs() : DSL.inline(null, outcomes.endedAt())).as("repaired_until");
+        uncertainCopies = (hasLinks ? countUncertainCopies() : DSL.inline(0)).as("uncertain_copies");
         ownLink = (hasLinks ? links.copyId() : DSL.inline(null, links.copyId())).as("own_link");
     }
 
-    /** Looks at the later copies in the email's family. The outer query has joined the email's own link, if it is a copy. */
     private Field<Instant> endOfRepairs() {
-        Table<?> later = tableOf(links.copyId()).as("later");
-        Field<Instant> discardedAt = DSL.field(DSL.select(outcomes.endedAt())
-                .from(tableOf(emails.id()))
-                .where(
-                        emails.id().eq(later.field(links.copyId())),
-                        outcomes.state().eq(MailState.DISCARDED.name()),
-                        outcomes.reason().eq(Reason.OPERATOR.name())));
-        return DSL.field(DSL.select(
-                        DSL.max(DSL.coalesce(discardedAt, DSL.val(LossStatus.STILL_REPAIRED, outcomes.endedAt()))))
+        Condition isDiscarded = outcomes.state()
+                .eq(MailState.DISCARDED.name())
+                .and(outcomes.reason().eq(Reason.OPERATOR.name()));
+        Field<Instant> forever = DSL.val(LossStatus.STILL_REPAIRED, outcomes.endedAt());
+        return overLaterCopies(DSL.max(DSL.coalesce(ofLaterCopy(outcomes.endedAt(), isDiscarded), forever)));
+    }
+
+    private Field<Integer> countUncertainCopies() {
+        return overLaterCopies(
+                DSL.count(ofLaterCopy(emails.seq(), outcomes.uncertain().eq(true))));
+    }
+
+    /** Aggregates the later copies in the email's family. The outer query has joined the email's own link, if it is a copy. */
+    private <T> Field<T> overLaterCopies(Field<T> aggregate) {
+        return DSL.field(DSL.select(aggregate)
                 .from(later)
                 .where(DSL.coalesce(links.firstId(), emails.id()).eq(later.field(links.firstId())))
                 .and(links.copyId().isNull().or(links.copiedAt().lt(later.field(links.copiedAt())))));
+    }
+
+    /** Returns a column of one of those copies, or null unless that meets the condition. */
+    private <T> Field<T> ofLaterCopy(Field<T> column, Condition condition) {
+        return DSL.field(DSL.select(column)
+                .from(tableOf(emails.id()))
+                .where(emails.id().eq(later.field(links.copyId())), condition));
     }
 
     Map<UUID, LossStatus> run(Collection<UUID> ids) {
@@ -81,7 +98,7 @@ final class LossStatusQuery {
                 .on(bounces.emailId().eq(emails.id()), bounces.type().ne(BounceType.COMPLAINT.name()));
         Map<UUID, LossStatus> statuses = new HashMap<>();
         db.select(emails.id(), emails.recipient(), outcomes.state(), outcomes.reason(), outcomes.endedAt())
-                .select(outcomes.dismissedAt(), providerFailure, repairedUntil, ownLink)
+                .select(outcomes.dismissedAt(), providerFailure, repairedUntil, uncertainCopies, ownLink)
                 .select(
                         bounces.type(),
                         bounces.status(),
@@ -112,15 +129,16 @@ final class LossStatusQuery {
                 details,
                 worst.get(outcomes.dismissedAt()),
                 worst.get(repairedUntil),
+                worst.get(uncertainCopies) > 0,
                 worst.get(ownLink) != null);
     }
 
-    /** A hard bounce says more than a soft one, unless it has no status. Then it only says that the provider has listed the address. */
+    /** A hard bounce says more than a soft one, unless it has neither a status nor an explanation. Then it only says that the provider has listed the address. */
     private int weightOf(Record row) {
         if (!BounceType.HARD.name().equals(row.get(bounces.type()))) {
             return 1;
         }
-        return row.get(bounces.status()) == null ? 0 : 2;
+        return row.get(bounces.status()) == null && row.get(bounces.explanation()) == null ? 0 : 2;
     }
 
     /** The bounce that says most gives the cause, and the earliest one the time. */

@@ -55,6 +55,7 @@ public record ResendTables(
     public record Outcomes(
             Field<String> state,
             Field<String> reason,
+            Field<Boolean> uncertain,
             Field<Instant> endedAt,
             Field<Instant> dismissedAt,
             Field<String> providerFailure) {}

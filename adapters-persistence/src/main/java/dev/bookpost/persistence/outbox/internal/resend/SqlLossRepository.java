@@ -27,6 +27,7 @@ import org.jooq.Record2;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The queries for undelivered emails that are the same on every database. Each store adds how it finds the latest ones. */
 @NullMarked
@@ -39,6 +40,7 @@ public abstract class SqlLossRepository implements LossRepository {
     private final ResendTables tables;
     private final ResendTables.Emails emails;
     private final ResendTables.Links links;
+    private @Nullable Boolean hasLinks;
 
     protected SqlLossRepository(DSLContext db, ResendTables tables) {
         this.db = db;
@@ -106,9 +108,12 @@ public abstract class SqlLossRepository implements LossRepository {
         return ids.isEmpty() ? Map.of() : new LossStatusQuery(db, tables, hasLinks()).run(ids);
     }
 
-    /** A user who may not read the links has made no copies. */
+    /** A user who may not read the links has made no copies. An instance serves one query, so it asks once. */
     private boolean hasLinks() {
-        return Savepoints.ifPermitted(db, () -> db.fetchExists(tableOf(links.copyId())));
+        if (hasLinks == null) {
+            hasLinks = Savepoints.ifPermitted(db, () -> db.fetchExists(tableOf(links.copyId())));
+        }
+        return hasLinks;
     }
 
     @Override
@@ -137,6 +142,6 @@ public abstract class SqlLossRepository implements LossRepository {
 
     @Override
     public Set<UUID> withLaterOfSameReference(List<TrackedMail> selected) {
-        return new LaterEmails(db, tables, hasLinks()).overtake(selected);
+        return new LaterEmails(db, tables, hasLinks()).overtakenAmong(selected);
     }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -128,7 +129,10 @@ public abstract class SqlResendRepository implements ResendRepository {
                 new Shortened(0, false));
     }
 
-    /** Deletes the kept contents of these erased emails, and the contents and subjects of their {@link #relativesOf relatives}. */
+    /**
+     * Deletes the kept contents of these erased emails, and the contents and subjects of their {@link #relativesOf relatives}. It discards
+     * the relatives that are unfinished, except for later corrections.
+     */
     public void erase(Collection<UUID> ids) {
         Set<UUID> done = new HashSet<>(ids);
         deleteContents(ids);
@@ -138,7 +142,20 @@ public abstract class SqlResendRepository implements ResendRepository {
                 return;
             }
             eraseRelatives(relatives);
+            // Otherwise, they would hold the contents, or keep them once they are sent.
+            Set<UUID> spared = laterCorrectionsOf(ids);
+            discard(relatives.stream().filter(id -> !spared.contains(id)).toList());
         }
+    }
+
+    /** If the erased address was a typing error, the copies that have since replaced its emails belong to someone else. */
+    private Set<UUID> laterCorrectionsOf(Collection<UUID> ids) {
+        Set<UUID> erased = Set.copyOf(ids);
+        Set<UUID> firsts = new HashSet<>(ids);
+        linksOfCopies(ids).forEach(link -> firsts.add(link.firstId()));
+        return linksFrom(firsts).stream().collect(Collectors.groupingBy(Link::firstId)).values().stream()
+                .flatMap(family -> family.reversed().stream().map(Link::copyId).takeWhile(id -> !erased.contains(id)))
+                .collect(Collectors.toSet());
     }
 
     /** Deletes the kept contents and the subjects of these emails, which stay in the queue or the history. */

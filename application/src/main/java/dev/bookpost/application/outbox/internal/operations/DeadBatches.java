@@ -135,6 +135,14 @@ public record DeadBatches(
                                 .map(RequeueRule::resultOf)
                                 .orElse(ActionResult.DONE)));
         List<UUID> ids = List.copyOf(results.keySet());
+        if (requeues) { // a copy can die after a later one has taken its place
+            desk.losses()
+                    .ifPresent(losses -> losses.statusOf(ids).forEach((id, status) -> {
+                        if (status.isRepaired()) {
+                            results.put(id, ActionResult.SUPERSEDED);
+                        }
+                    }));
+        }
         // Resending for another cause must not release a flood.
         if (requeues && !isPicked && filter.reason() != RecipientLimit.REASON) {
             desk.findDead(new DeadFilter(MailDesk.Filter.ANY, ids, RecipientLimit.REASON, null), 0, Operations.BATCH)

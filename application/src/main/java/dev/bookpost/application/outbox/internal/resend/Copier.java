@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,7 @@ record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, Mail
         /** It is one of many repairs, which must not delay new urgent emails. */
         BULK_REPAIR,
         /** It goes to someone else, and changes nothing about its original or that one's group. */
-        FORWARD
+        SIDE_COPY
     }
 
     /** Throws {@link ResendRefusedException} if the store cannot resend at all. */
@@ -104,7 +105,7 @@ record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, Mail
         Map<UUID, String> subjects =
                 desk.subjects(emails.stream().map(each -> each.original().id()).toList());
         Instant now = store.now();
-        boolean repairs = purpose != Purpose.FORWARD;
+        boolean repairs = purpose != Purpose.SIDE_COPY;
         Map<String, String> groups = new HashMap<>();
         List<Link> links = new ArrayList<>();
         for (Approved each : emails) {
@@ -121,8 +122,7 @@ record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, Mail
                             preview.contentsOfCopy(email, now), stored.version(), isBulk, stored.expiresAt()),
                     each.recipient(),
                     group,
-                    subjects.get(original.id()),
-                    repairs && original.email().state() == MailState.DEAD));
+                    subjects.get(original.id())));
             links.add(new Link(copyId, original.id(), repairs ? original.firstId() : copyId, original.firstSeq()));
             if (!MessageContent.isPayloadOf(email)) {
                 service.onCopied(email, original.familyIds(), copyId);
@@ -138,9 +138,13 @@ record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, Mail
                 && (contents.expiresAt() == null || contents.expiresAt().isAfter(now.plus(SOON)));
     }
 
-    /** Returns the copies that were made of this very email, oldest first. */
-    List<UUID> copiesOf(UUID id) {
-        return store.linksOfOriginals(List.of(id)).stream().map(Link::copyId).toList();
+    /** Returns the later copies in the email's family, and the side copies that were made of this very email. */
+    List<UUID> copiesOf(Lineage email) {
+        return Stream.concat(
+                        email.laterIds().stream(),
+                        store.linksOfOriginals(List.of(email.id())).stream().map(Link::copyId))
+                .distinct()
+                .toList();
     }
 
     boolean isOpen(UUID id) {

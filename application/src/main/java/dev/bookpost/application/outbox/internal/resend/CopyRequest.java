@@ -29,6 +29,6 @@ public record CopyRequest(@Nullable EmailAddress address, boolean isCorrection, 
         if (address == null || address.value().equals(original.recipient())) {
             return LoggedAction.COPIED;
         }
-        return isCorrection ? LoggedAction.COPIED_ELSEWHERE : LoggedAction.FORWARDED;
+        return isCorrection ? LoggedAction.COPIED_ELSEWHERE : LoggedAction.SIDE_COPY;
     }
 }

@@ -47,13 +47,19 @@ record Lineage(
     }
 
     /** Whether its family began with a copy that repairs nothing, such as a test. */
-    boolean isForwarded() {
+    boolean isSideCopy() {
         return links.stream().anyMatch(link -> !link.isRepair());
     }
 
     /** Whether it is a copy that an operator has discarded, which leaves things as if it had never been made. */
     boolean isDiscardedCopy() {
         return !id().equals(firstId) && email.state() == MailState.DISCARDED && email.reason() == Reason.OPERATOR;
+    }
+
+    /** Returns the copies in its family that are newer than it, oldest first. */
+    List<UUID> laterIds() {
+        List<UUID> ids = links.stream().map(Link::copyId).toList();
+        return ids.subList(ids.indexOf(id()) + 1, ids.size());
     }
 
     /** Returns the first email and all its copies. */

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -38,7 +39,7 @@ public record ResendEmailsUseCase(
     /** Checking an email loads its contents, so a confirmation checks only this many. */
     public static final int MOST_CHECKED = 200;
 
-    private record Copied(TrackedMail copy, boolean hasReplacedDead) {}
+    private record Copied(TrackedMail copy, List<UUID> discarded) {}
 
     /** Returns it for the same operator and outbox, in a host that has no bookings. */
     public static ResendEmailsUseCase of(Operations operations, MailPreview preview) {
@@ -80,31 +81,37 @@ public record ResendEmailsUseCase(
     public TrackedMail sendCopy(UUID id, CopyRequest request) {
         operator.requireMayChange();
         Copied copied = inTransaction(copier -> sendCopy(copier, id, request));
-        if (copied.hasReplacedDead()) {
-            onDiscard.accept(id);
-        }
+        copied.discarded().forEach(onDiscard);
         return copied.copy();
     }
 
     private Copied sendCopy(Copier copier, UUID id, CopyRequest request) {
-        boolean isLocked = copier.lock(List.of(copier.load(id).email())).contains(id);
+        // Locking the whole family makes this wait for someone who is resending another of its emails.
+        Set<UUID> locked = copier.lock(copier.load(copier.load(id).familyIds()).stream()
+                .map(Lineage::email)
+                .toList());
         Lineage original = copier.load(id);
         LoggedAction action = request.actionFor(original.email());
         if (action != LoggedAction.COPIED && !operator.mayReadContents()) {
             throw new Operator.NotPermitted();
         }
-        ResendRefusal.STILL_QUEUED.throwIf(!isLocked);
-        ResendRefusal.ALREADY_COPIED.throwIf(copier.copiesOf(id).size() > request.knownCopies());
+        ResendRefusal.STILL_QUEUED.throwIf(!locked.contains(id));
+        ResendRefusal.ALREADY_COPIED.throwIf(copier.copiesOf(original).size() > request.knownCopies());
         ResendRefusal.ALREADY_SETTLED.throwIf(request.wasOpen() && !copier.isOpen(id));
         EmailAddress address = request.address();
         Copier.Approved approved = copier.check(original, address == null ? null : address.value());
-        boolean repairs = action != LoggedAction.FORWARDED;
-        UUID copyId = copier.queue(List.of(approved), repairs ? Copier.Purpose.REPAIR : Copier.Purpose.FORWARD)
+        boolean repairs = action != LoggedAction.SIDE_COPY;
+        UUID copyId = copier.queue(List.of(approved), repairs ? Copier.Purpose.REPAIR : Copier.Purpose.SIDE_COPY)
                 .getFirst();
+        List<UUID> replaced = copier.load(repairs ? locked : Set.of()).stream()
+                .filter(member -> member.email().state() == MailState.DEAD)
+                .map(Lineage::id)
+                .toList();
+        if (!replaced.isEmpty()) {
+            copier.store().discard(replaced);
+        }
         copier.store().log(UUID.randomUUID(), operator.name(), action, 1);
-        return new Copied(
-                copier.desk().find(copyId).orElseThrow(),
-                repairs && original.email().state() == MailState.DEAD);
+        return new Copied(copier.desk().find(copyId).orElseThrow(), replaced);
     }
 
     /**

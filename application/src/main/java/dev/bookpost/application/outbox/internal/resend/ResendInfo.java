@@ -36,14 +36,14 @@ public record ResendInfo(
     /**
      * The emails that the page links to.
      *
-     * @param isForwarded whether it is a copy for someone else, which repairs nothing
+     * @param isSideCopy whether it is a copy for someone else, which repairs nothing
      * @param copies the newest few that are not erased, newest first
      * @param later the newest email that follows it in its group
      * @param blocksRequeue whether that is why this dead email cannot be requeued
      */
     public record Related(
             @Nullable UUID originalId,
-            boolean isForwarded,
+            boolean isSideCopy,
             int copyCount,
             List<TrackedMail> copies,
             @Nullable TrackedMail later,
@@ -69,7 +69,7 @@ public record ResendInfo(
         ResendRefusal refusal = refusalOf(copier, lineage);
         // A copy of a test could reach the original's recipient without repairing her loss.
         boolean takesAddress = operator.mayReadContents()
-                && !lineage.isForwarded()
+                && !lineage.isSideCopy()
                 && MessageContent.isPayloadOf(email)
                 && (refusal == null || refusal == ResendRefusal.SUPPRESSED);
         return new ResendInfo(
@@ -98,10 +98,10 @@ public record ResendInfo(
                         .findDead(new MailDesk.DeadFilter(MailDesk.Filter.ANY, List.of(email.id()), null, null), 0, 1)
                         .stream()
                         .anyMatch(dead -> dead.objection().equals(Optional.of(MailDesk.Objection.SUPERSEDED)));
-        List<UUID> copyIds = copier.copiesOf(email.id());
+        List<UUID> copyIds = copier.copiesOf(lineage);
         return new Related(
                 lineage.originalId().orElse(null),
-                lineage.isForwarded(),
+                lineage.isSideCopy(),
                 copyIds.size(),
                 copier.load(copyIds.reversed().stream().limit(MOST_READ).toList()).stream()
                         .map(Lineage::email)

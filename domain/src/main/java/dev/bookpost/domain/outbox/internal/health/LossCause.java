@@ -39,7 +39,7 @@ public record LossCause(String key) {
     /** Takes a bounce that is not a complaint. */
     public static LossCause of(Bounce bounce, BounceDetails details, boolean wasNotSent) {
         if (bounce.type() == BounceType.HARD) {
-            return wasNotSent || (details.isListed() && bounce.status() == null) ? LISTED : HARD;
+            return wasNotSent || details.saysOnlyListed(bounce.status()) ? LISTED : HARD;
         }
         if (wasNotSent) {
             return NOT_SENT;

@@ -25,7 +25,10 @@ public record BounceDetails(@Nullable String explanation, boolean isAtForward, b
     private static final Pattern TYPE = Pattern.compile("^([245]\\.\\d\\.\\d+ )?[A-Za-z][\\w-]{0,30} ?; ?");
 
     private static final Pattern IN_LINK =
-            Pattern.compile("(?i)://|%2f%2f|\\bwww\\.|mailto:|\\w\\.[a-z0-9]{2,}+(:\\d+)?[/?#][^\\s)>\\]]");
+            Pattern.compile("(?i)://|%2f%2f|\\bwww\\.|mailto:|[?&]\\w+=|\\w\\.[a-z0-9]{2,}+(:\\d+)?[/?#][^\\s)>\\]]");
+
+    /** Folding a header can put a space between a link's last parameter and its value. */
+    private static final Pattern FOLDED_LINK = Pattern.compile("([?&]\\w+=) ");
 
     /** Takes a Diagnostic-Code, or a provider's field that holds one. Other text of a report could quote the email. */
     public static BounceDetails of(String diagnostic, boolean isAtForward, boolean isListed) {
@@ -34,7 +37,7 @@ public record BounceDetails(@Nullable String explanation, boolean isAtForward, b
                         .strip())
                 .replaceFirst("");
         // A filter may quote a reset link, and a forged bounce may offer one to whoever reads it.
-        String withoutLinks = SPACE.splitAsStream(line)
+        String withoutLinks = SPACE.splitAsStream(FOLDED_LINK.matcher(line).replaceAll("$1"))
                 .map(word -> IN_LINK.matcher(word).find() ? "[link]" : word)
                 .collect(Collectors.joining(" "));
         String storable = wholeWords(withoutLinks.replaceAll("[^ -~]", "?"), MAX_LENGTH); // in any database encoding
@@ -46,9 +49,9 @@ public record BounceDetails(@Nullable String explanation, boolean isAtForward, b
         return text.length() <= maxLength ? text : text.substring(0, Math.max(0, text.lastIndexOf(' ', maxLength)));
     }
 
-    /** Returns why a hard bounce with these details suppresses its address. */
-    public SuppressedAddress.Source source() {
-        return isListed ? SuppressedAddress.Source.LISTED : SuppressedAddress.Source.BOUNCED;
+    /** Whether a hard bounce with these details and this status says only that the provider has listed the address. */
+    public boolean saysOnlyListed(@Nullable String status) {
+        return isListed && status == null && explanation == null;
     }
 
     @Override

@@ -6,10 +6,11 @@ import org.jspecify.annotations.NullMarked;
 /**
  * An address that gets no email, and what an operator should know before unblocking it.
  *
+ * @param isListed whether the provider has it on its own list too. Unblocking it here does not change that
  * @param hasComplained whether its owner has reported one of the emails in the history as spam
  */
 @NullMarked
-public record SuppressedAddress(MailDesk.Suppression row, Source source, boolean hasComplained) {
+public record SuppressedAddress(MailDesk.Suppression row, Source source, boolean isListed, boolean hasComplained) {
 
     /** Why an address is suppressed. */
     public enum Source {
@@ -17,27 +18,16 @@ public record SuppressedAddress(MailDesk.Suppression row, Source source, boolean
         REFUSED,
         /** A bounce said that it does not exist. */
         BOUNCED,
-        /** The provider has it on its own list, for whatever reason. Unblocking it here does not change that. */
+        /** The provider has it on its own list, and no more is known. */
         LISTED
-    }
-
-    /** Takes what a store has recorded. */
-    public static SuppressedAddress of(
-            MailDesk.Suppression row, boolean isOnlyRefused, boolean isListed, boolean hasComplained) {
-        Source unlisted = isOnlyRefused ? Source.REFUSED : Source.BOUNCED;
-        return new SuppressedAddress(row, isListed ? Source.LISTED : unlisted, hasComplained);
     }
 
     public String address() {
         return row.address();
     }
 
-    public boolean isListed() {
-        return source == Source.LISTED;
-    }
-
     /** Returns it without the links in its reply. */
     public SuppressedAddress masked() {
-        return new SuppressedAddress(QuotedLinks.mask(row), source, hasComplained);
+        return new SuppressedAddress(QuotedLinks.mask(row), source, isListed, hasComplained);
     }
 }

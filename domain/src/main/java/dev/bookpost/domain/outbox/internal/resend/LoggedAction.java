@@ -9,7 +9,7 @@ public enum LoggedAction {
     /** A copy to the recipient's correct address. */
     COPIED_ELSEWHERE(true),
     /** A copy to any other address, which repairs nothing. */
-    FORWARDED(false),
+    SIDE_COPY(false),
     DISMISSED(false);
 
     private final boolean countsAsResent;

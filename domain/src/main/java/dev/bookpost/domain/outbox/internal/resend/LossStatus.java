@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param bounce the details of its bounce, if it has one
  * @param repairedUntil null if no later copy repairs it, and {@link #STILL_REPAIRED} if one does. If all were discarded, this is when
  *     the last one was
+ * @param hasUncertainCopy whether one of those copies had an attempt without a reply
  */
 @NullMarked
 public record LossStatus(
@@ -28,10 +29,11 @@ public record LossStatus(
         BounceDetails bounce,
         @Nullable Instant dismissedAt,
         @Nullable Instant repairedUntil,
+        boolean hasUncertainCopy,
         boolean isCopy) {
 
     /** That of an email about which nothing is known. */
-    public static final LossStatus NONE = new LossStatus(null, BounceDetails.NONE, null, null, false);
+    public static final LossStatus NONE = new LossStatus(null, BounceDetails.NONE, null, null, false, false);
 
     public static final Instant STILL_REPAIRED = Instant.parse("9999-01-01T00:00:00Z");
 
@@ -57,10 +59,11 @@ public record LossStatus(
         return STILL_REPAIRED.equals(repairedUntil);
     }
 
-    /** Whether the email with this status does not count as sent, although its recipient may have it. */
+    /** Whether the email with this status does not count as sent, although its recipient may have it, or a discarded copy of it. */
     public boolean mayHaveArrived(TrackedMail email) {
         boolean countsAsSent = email.state() == MailState.SENT && !email.bounced();
         return (email.uncertain() && !countsAsSent)
+                || (hasUncertainCopy && isOpen())
                 || (loss != null && loss.cause().equals(LossCause.FORWARD));
     }
 }

@@ -38,15 +38,13 @@ public interface ResendRepository {
      * A copy that is to be queued.
      *
      * @param keptSubject as in {@link MailDesk#subjects}
-     * @param discardsOriginal whether it replaces a dead email
      */
     record NewCopy(
             TrackedMail original,
             StoredContents contents,
             String recipient,
             @Nullable String group,
-            @Nullable String keptSubject,
-            boolean discardsOriginal) {}
+            @Nullable String keptSubject) {}
 
     /**
      * What one call of {@link #shorten} has done.
@@ -112,6 +110,9 @@ public interface ResendRepository {
 
     /** Queues a copy of a locked email, and returns its id. */
     UUID addCopy(NewCopy copy);
+
+    /** Discards those of the emails that are queued or dead, without an entry in the action log. */
+    void discard(List<UUID> ids);
 
     void addLinks(List<Link> links);
 
