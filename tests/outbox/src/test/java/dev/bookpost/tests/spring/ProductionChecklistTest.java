@@ -1,6 +1,7 @@
 package dev.bookpost.tests.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.Eventually;
@@ -13,23 +14,27 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.mail.javamail.MimeMailMessage;
 
 /** Runs the blocks of properties in the production checklist, alone and with the options that need a decision. */
 @Tag("slow")
 class ProductionChecklistTest extends SpringHost {
     private static final String FULL = "full@mail.example";
+    private static final String KEY = "BOOKPOST_SECRET_KEY=" + "5f".repeat(32);
     private static final String ORDERS = "orders@shop.example";
 
     @Test
     void the_block_alone_sets_no_limit_and_no_expiry() throws IOException {
         MockEndpoint webhook = closeLater(new MockEndpoint(number -> "ok"));
         provider.script = (stage, address) -> stage.equals("RCPT") && address.equals(FULL) ? "552 5.2.2 Full" : null;
-        JavaMailSender sender = start(Stream.concat(block(0), Stream.of("ALERT_WEBHOOK_URL=" + webhook.url()))
+        JavaMailSender sender = start(Stream.concat(block(0), Stream.of(KEY, "ALERT_WEBHOOK_URL=" + webhook.url()))
                 .toArray(String[]::new));
 
         sender.send(message(FULL));
@@ -46,6 +51,31 @@ class ProductionChecklistTest extends SpringHost {
     }
 
     @Test
+    void kept_emails_are_encrypted_and_a_marked_simple_message_is_not_kept() throws IOException {
+        JavaMailSender sender = start(Stream.concat(block(0), Stream.of(KEY)).toArray(String[]::new));
+        SimpleMailMessage receipt = message(ORDERS);
+        SimpleMailMessage message = message(ANN);
+
+        sender.send(receipt);
+        sender.send(mime -> {
+            message.copyTo(new MimeMailMessage(mime));
+            mime.setHeader("X-Bookpost-Sensitive", "true");
+        });
+
+        Eventually.until(() -> db.fetchCount(DSL.table("bookpost.email_history")) == 2);
+        assertThat(provider.recipients()).containsExactlyInAnyOrder(ANN, ORDERS);
+        assertThat(db.fetchValues("select payload::text from bookpost.email_kept where payload is not null"))
+                .singleElement()
+                .asString()
+                .contains("enc:v1:");
+    }
+
+    @Test
+    void it_does_not_start_without_the_key() {
+        assertThatThrownBy(() -> start(block(0).toArray(String[]::new))).hasStackTraceContaining("32 characters");
+    }
+
+    @Test
     void it_retries_alerts_limits_keeps_subjects_and_sets_an_expiry() throws IOException {
         MockEndpoint webhook = closeLater(new MockEndpoint(number -> "ok"));
         provider.script = (stage, address) -> stage.equals("RCPT") && address.equals(FULL) ? "552 5.2.2 Full" : null;
@@ -53,6 +83,7 @@ class ProductionChecklistTest extends SpringHost {
                 "bookpost.outbox.max-per-recipient=100",
                 "bookpost.outbox.unlimited-recipients=" + ORDERS,
                 "bookpost.outbox.expire-after=4d",
+                KEY,
                 "ALERT_WEBHOOK_URL=" + webhook.url());
         JavaMailSender sender = start(Stream.concat(block(0), chosen).toArray(String[]::new));
 
@@ -77,6 +108,7 @@ class ProductionChecklistTest extends SpringHost {
                 "spring.mail.properties.mail.smtp.ssl.trust=localhost",
                 "bookpost.outbox.dispatch=false",
                 "bookpost.outbox.async-after-commit=true",
+                KEY,
                 "GMAIL_APP_PASSWORD=abcd efgh ijkl mnop",
                 "ALERT_WEBHOOK_URL="
                         + closeLater(new MockEndpoint(number -> "ok")).url());
@@ -102,7 +134,8 @@ class ProductionChecklistTest extends SpringHost {
 
     static Stream<String> block(int index) throws IOException {
         return Files.readString(Shell.PROJECT.resolve("docs/using/production.md"))
-                .split("```(properties\n)?", -1)[2 * index + 1]
+                .split("```properties\n", -1)[index + 1]
+                .split("```", -1)[0]
                 .lines();
     }
 }

@@ -28,7 +28,8 @@ import org.springframework.util.StringUtils;
  * @param pollInterval How often to look for due emails.
  * @param retention How long history, deduplication keys and dead emails are kept.
  * @param keepContents How long a sent email can be read and resent, up to the retention period. By default, an
- *     application's emails are not kept, and the booking service's are kept for seven days. Zero keeps nothing.
+ *     application's emails are not kept, and the booking service's are kept for seven days. Zero keeps nothing, and
+ *     deletes what is kept.
  * @param from Default sender. It is also the envelope sender of all emails, unless mail.smtp.from is set.
  * @param fromName Display name of the default sender.
  * @param url URL of the email provider (ses, resend, postmark, smtp or smtps), instead of spring.mail.host. It is a
@@ -36,7 +37,8 @@ import org.springframework.util.StringUtils;
  * @param fallbackUrl URL of a provider to use while the primary one is down. It is a secret.
  * @param allowedRecipients Addresses and domains that may receive emails, such as ann@example.com,*@shop.example. All
  *     other emails are captured.
- * @param secretKey Random text of at least 32 characters that encrypts the contents of queued and kept emails.
+ * @param secretKey Random text of at least 32 characters that encrypts the contents of an application's queued and
+ *     kept emails, and only the links in the booking service's.
  * @param alertWebhookUrl Slack, Discord or Teams webhook that is told when sending stops, or emails are delayed or lost.
  * @param migrate Whether to create and upgrade the tables at startup.
  * @param dispatch Whether this process sends emails. If false, it only enqueues them.
