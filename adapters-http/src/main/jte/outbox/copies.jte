@@ -22,6 +22,7 @@
   @if(shown.offersCopy())
     <form class="line" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
       <input type="hidden" name="copies" value="${related.copyCount()}"><input type="hidden" name="open" value="${String.valueOf(loss.isOpen())}">
+      @template.outbox.twice(shown = shown)
       <button name="do" value="copy">${words.text("resend.button")}</button>
       @if(shown.email().mail().finishedAt() == null)<span class="soft small">${words.text("resend.dead")}</span>@endif
     </form>

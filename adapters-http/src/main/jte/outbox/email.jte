@@ -25,10 +25,11 @@
   @if(visit.mayChange() && isUnfinished)
     <form class="line" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
       @if(shown.requeueAction().isPresent())
+        @template.outbox.twice(shown = shown)
         <button class="go" name="do" value="${shown.requeueAction().get()}">${words.text("mail." + shown.requeueAction().get())}</button>
       @endif
       @if(shown.offersDiscard())
-        <button class="danger" name="do" value="discard">${words.text("mail.discard")}</button>
+        <button class="danger" name="do" value="discard" formnovalidate>${words.text("mail.discard")}</button>
       @endif
     </form>
   @endif

@@ -6,7 +6,7 @@
 <%-- What an operator should know before resending many emails. --%>
 @if(summary.overtaken() > 0)
   <div class="panel wait stack tight" id="overtaken"><p>${visit.text("check.overtaken", summary.overtaken())}</p>
-    <p class="line">@for(var email : summary.firstOvertaken())<a href="${visit.linkToSameReference(email)}">${email.recipient()}</a>@endfor</p>
+    <p class="line">@for(var email : summary.firstOvertaken())<a href="${visit.linkToSameReference(email)}">${email.recipient()}${email.referenceText() == null ? "" : " (" + email.referenceText() + ")"}</a>@endfor</p>
   </div>
 @endif
 @if(summary.possibleArrivals() > 0)

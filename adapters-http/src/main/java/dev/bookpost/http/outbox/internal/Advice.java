@@ -1,6 +1,7 @@
 package dev.bookpost.http.outbox.internal;
 
 import dev.bookpost.application.outbox.internal.operations.EmailStatus;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.replies.BounceCause;
@@ -15,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  * Tells a support agent what to do about one email.
  *
  * @param suppression that of the email's recipient, or null
+ * @param hasContents whether the console could send it again
+ *
  */
 @NullMarked
-record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppression) {
+record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppression, boolean hasContents) {
 
     /** Returns the next steps in order, or none if the email is queued or was ended on purpose. */
     List<String> lines() {
@@ -25,7 +28,17 @@ record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppre
             return List.of(words.text("advice.resent"));
         }
         List<String> lines = new ArrayList<>();
+        if (email.loss().dismissedAt() != null) {
+            lines.add(words.text("advice.dismissed"));
+        }
         keyForOutcome().map(words::text).ifPresent(lines::add);
+        if (email.mail().state() == MailState.DEAD && email.mayHaveArrived()) {
+            lines.add(words.text("advice.uncertain"));
+        }
+        if (email.loss().isOpen() && email.mail().finishedAt() != null && !hasContents) {
+            lines.add(words.text("advice.noContents"));
+        }
+
         if (suppression != null) {
             lines.add(words.text(
                     "advice.suppressed",

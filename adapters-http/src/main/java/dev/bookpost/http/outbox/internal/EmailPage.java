@@ -143,7 +143,7 @@ public record EmailPage(
 
     /** Returns what to do about the email, in order. */
     public List<String> advice() {
-        return new Advice(visit.words(), email, suppression).lines();
+        return new Advice(visit.words(), email, suppression, resend.whyNoContents() == null).lines();
     }
 
     /** Returns the heading of the email's bounce or complaint in its history. */
@@ -172,6 +172,11 @@ public record EmailPage(
     /** Whether to offer a copy to the email's own recipient. A dead email has one button to send it again. */
     public boolean offersCopy() {
         return resend.refusal() == null && requeueAction().isEmpty();
+    }
+
+    /** Whether the email looks lost, although sending it again could give its recipient two. */
+    public boolean risksDuplicate() {
+        return email.mayHaveArrived() || email.loss().isRepaired();
     }
 
     /** Returns the link that finds the email's recipient under Suppressions. */

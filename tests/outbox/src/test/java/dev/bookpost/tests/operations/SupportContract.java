@@ -95,6 +95,22 @@ public abstract class SupportContract extends ExplanationContract {
     }
 
     @Test
+    void the_advice_says_that_an_email_was_dismissed_or_cannot_be_sent_from_here() throws IOException {
+        UUID code = send(welcome(ANN).sensitive());
+        bounce("5.2.2", "552 Full");
+        UUID wrong = send(welcome(BOB));
+        bounce("5.2.2", "552 Full");
+        losses.run("do=dismiss&id=" + wrong);
+
+        assertThat(pageOf(code))
+                .contains("only your application can send it again")
+                .doesNotContain("has dismissed");
+        assertThat(pageOf(wrong))
+                .contains("An operator has dismissed this email")
+                .doesNotContain("only your application");
+    }
+
+    @Test
     void a_dead_email_has_at_most_one_button_that_sends_it_again() {
         UUID refused = dead(welcome(ANN), Reason.REFUSED, "550 No");
         UUID overtaken = dead(welcome(ANN).group("order"), Reason.REFUSED, "550 No");

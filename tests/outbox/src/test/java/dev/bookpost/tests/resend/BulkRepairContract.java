@@ -58,11 +58,41 @@ abstract class BulkRepairContract extends OpenLossContract {
                 .doesNotContain("checked");
         assertThat(losses.confirm(question, ""))
                 .contains("1 email was requeued")
-                .doesNotContain("left alone");
+                .doesNotContain("skipped, because");
         assertThat(deliver()).containsExactly("refused");
 
         losses.confirm(losses.ask("do=requeue&id=" + invoice), "arrived=true");
         assertThat(deliver()).containsExactly("invoice");
+    }
+
+    @Test
+    void resend_all_skips_a_bounced_copy_that_repairs_nothing() {
+        UUID original = bounced(welcome(ANN));
+        submit(original, "do=copy&address=" + BOB);
+        submit(original, "do=copy&correct=true&address=" + BOB);
+        List<UUID> copies = losses.listed("?state=WAITING");
+        assertThat(deliver()).hasSize(2);
+        copies.forEach(this::bounce);
+
+        assertThat(losses.run("do=resend-all")).contains("1 was skipped: It is a copy for another address");
+
+        assertThat(deliver()).hasSize(1);
+    }
+
+    @Test
+    void sending_one_email_again_needs_a_tick_if_its_recipient_may_have_it() {
+        outbox = builder().holdUncertain("invoice").build();
+        UUID uncertain = losesItsReply(welcome(ANN).kind("invoice"));
+        UUID refused = die(commit(welcome(BOB)));
+        UUID open = bounced(welcome(ANN));
+        UUID resent = bounced(welcome(BOB));
+        outbox.resend(resent);
+        String tick = "<input type=\"checkbox\" required>";
+
+        assertThat(console.page("/mails/" + uncertain)).contains(tick, "If it arrived, discard it");
+        assertThat(console.page("/mails/" + resent)).contains(tick);
+        assertThat(console.page("/mails/" + refused)).doesNotContain(tick);
+        assertThat(console.page("/mails/" + open)).doesNotContain(tick);
     }
 
     @Test
@@ -169,7 +199,7 @@ abstract class BulkRepairContract extends OpenLossContract {
         outbox.erase(BOB);
 
         assertThat(List.of(losses.confirm(question, ""), losses.ask(form)))
-                .allMatch(page -> page.contains("3 are left alone"));
+                .allMatch(page -> page.contains("3 were skipped, because"));
         assertThat(List.of("do=copy", "do=dismiss"))
                 .map(fields -> ConsoleClient.textOf(console.post("/mails/" + dismissed, ownPage + "&" + fields)))
                 .allMatch(page -> page.contains("Nothing was done"));
@@ -184,7 +214,7 @@ abstract class BulkRepairContract extends OpenLossContract {
 
         outbox.discard(id);
 
-        assertThat(losses.confirm(question, "")).contains("nothing left to resend", "1 is left alone");
+        assertThat(losses.confirm(question, "")).contains("No emails were resent", "1 was skipped, because");
     }
 
     @Test
@@ -199,7 +229,7 @@ abstract class BulkRepairContract extends OpenLossContract {
                 })
                 .sendCopy(id, CopyRequest.FIRST);
 
-        assertThat(other.getFirst().join()).contains("No emails were dismissed", "1 is left alone");
+        assertThat(other.getFirst().join()).contains("No emails were dismissed", "1 was skipped, because");
     }
 
     @Test

@@ -137,7 +137,7 @@ abstract class CopyContract extends KeepingPrivilegesContract {
         console.post("/mails/" + id, "do=copy&address=" + BOB);
         deliver();
         assertThat(gateway.given()).map(Mail::recipient).containsExactly(BOB);
-        assertThat(console.page("/")).contains("Copy to another address queued by operator");
+        assertThat(console.page("/")).contains("Extra copy to another address queued by operator");
         assertRefused(commit(welcome(ANN)), Outcome.STILL_QUEUED);
     }
 

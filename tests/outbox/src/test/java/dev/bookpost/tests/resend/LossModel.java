@@ -27,6 +27,8 @@ final class LossModel {
         final String subject;
         final Email original;
         final UUID purpose;
+        final boolean isSideCopy;
+
         Fate fate = Fate.QUEUED;
         String status = "";
         boolean isDismissed;
@@ -40,6 +42,7 @@ final class LossModel {
             this.subject = subject;
             this.original = original;
             purpose = repairs ? original.purpose : id;
+            isSideCopy = original != null && (!repairs || original.isSideCopy);
         }
 
         void discard(int today) {

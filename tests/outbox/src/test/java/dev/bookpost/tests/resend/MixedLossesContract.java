@@ -220,8 +220,9 @@ public abstract class MixedLossesContract extends BulkRepairContract {
                     .map(Shown::resends)
                     .collect(Collectors.toSet());
             List<UUID> copies = newCopiesOf(email);
-            assertThat(copies).hasSizeLessThanOrEqualTo(actions.contains(true) && email.hasContents ? 1 : 0);
-            assertThat(copies.isEmpty() && email.hasContents && actions.equals(Set.of(true)))
+            boolean canBeResent = email.hasContents && !email.isSideCopy;
+            assertThat(copies).hasSizeLessThanOrEqualTo(actions.contains(true) && canBeResent ? 1 : 0);
+            assertThat(copies.isEmpty() && canBeResent && actions.equals(Set.of(true)))
                     .as("was not resent")
                     .isFalse();
             copies.forEach(id -> model.add(new Email(id, email.recipient, email.subject, email, true)));

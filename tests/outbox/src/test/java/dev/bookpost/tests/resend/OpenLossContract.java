@@ -76,7 +76,7 @@ abstract class OpenLossContract extends ResendAllContract {
         assertThat(LossConsole.plain(losses.ask("do=resend-all")))
                 .contains(
                         "Resend 29 emails?",
-                        "with other numbers 25",
+                        "only in their numbers 25",
                         "Mailbox full (5.2.2) 4 Your subscription has expired 4");
 
         assertThat(losses.run("do=dismiss-all&cause=5.2.2")).contains("4 emails were dismissed");
@@ -170,7 +170,7 @@ abstract class OpenLossContract extends ResendAllContract {
                 .contains("replace the original")
                 .doesNotContain("name=\"address\"");
 
-        losses.run("do=resend&id=" + test);
+        submit(test, "do=copy");
         assertThat(losses.undelivered()).containsExactly(receipt);
         losses.run("do=resend-all");
 

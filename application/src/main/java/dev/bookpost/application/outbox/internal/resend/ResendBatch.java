@@ -163,6 +163,7 @@ final class ResendBatch {
             return Optional.empty();
         }
         try {
+            ResendRefusal.SIDE_COPY.throwIf(each.isSideCopy());
             ResendRefusal.MAY_HAVE_ARRIVED.throwIf(loss.mayHaveArrived() && !takesPossibleArrivals);
             ResendRefusal.COMPLAINT.throwIf(hasComplaint);
             Copier.Approved copy = copier.check(each, null);

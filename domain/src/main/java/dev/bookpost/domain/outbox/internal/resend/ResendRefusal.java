@@ -31,6 +31,8 @@ public enum ResendRefusal {
     NO_PRIVILEGE_ON_EMAILS,
     /** Its recipient may have it already. This stops only Resend all, unless the operator includes such emails. */
     MAY_HAVE_ARRIVED,
+    /** It is a copy that repairs nothing, such as a test. This stops only Resend all. */
+    SIDE_COPY,
     /** Its recipient reported it as spam. This stops only Resend all. */
     COMPLAINT,
     /** It would follow a later email of its group, or repeat another copy. This stops only Resend all. */
