@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * instead, in pieces that are separated by spaces, so that a large one needs little extra memory.
  */
 @NullMarked
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public final class AesPayloadCipher implements PayloadCipher {
 
     private static final String PREFIX = "enc:v1:";

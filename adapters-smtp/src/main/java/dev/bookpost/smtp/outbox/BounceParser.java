@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * error if the message exceeds 10 MiB, 10 levels of nesting, 100 parts, 10,000 header lines or 1 MiB of headers.
  */
 @NullMarked
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public final class BounceParser {
 
     /** The size of the largest message that is read. */

@@ -43,6 +43,7 @@ import org.slf4j.LoggerFactory;
  * limits of {@link BounceParser}, or is not an email, is skipped at once.
  */
 @NullMarked
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public final class ImapBounceSource implements BounceSource {
 
     private static final Logger log = LoggerFactory.getLogger(ImapBounceSource.class);

@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Records a bounce or complaint, if it proves that it is about an email that we sent to that recipient. */
 @NullMarked
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public final class RecordBounceUseCase {
 
     /** Whether a report was recorded, or why not. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores bounces. Each method runs in a transaction of its own. */
 @NullMarked
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public interface BounceRepository {
 
     /** Whether an email with this code went to this recipient and has no bounce of this type yet. */

@@ -8,6 +8,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A place where bounces and complaints arrive, such as a mailbox. */
 @NullMarked
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public interface BounceSource {
 
     /**

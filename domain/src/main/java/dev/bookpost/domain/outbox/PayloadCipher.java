@@ -7,6 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Protects the secrets in a payload while it is stored. Secrets are JSON strings whose name ends in "token". */
 @NullMarked
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public interface PayloadCipher {
 
     /** Returns the JSON with its secrets encrypted. */

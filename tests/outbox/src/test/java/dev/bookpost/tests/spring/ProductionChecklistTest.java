@@ -27,7 +27,7 @@ import org.springframework.mail.javamail.MimeMailMessage;
 @Tag("slow")
 class ProductionChecklistTest extends SpringHost {
     private static final String FULL = "full@mail.example";
-    private static final String KEY = "BOOKPOST_SECRET_KEY=" + "5f".repeat(32);
+    static final String KEY = "BOOKPOST_SECRET_KEY=" + "5f".repeat(32);
     private static final String ORDERS = "orders@shop.example";
 
     @Test
