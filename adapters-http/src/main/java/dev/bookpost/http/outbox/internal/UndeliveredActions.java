@@ -46,13 +46,8 @@ record UndeliveredActions(BulkForm form) {
                 form.fieldsFor(selection.query(), Map.of("before", selection.shownAt(), "matched", summary.emails())),
                 form.text(isCountKnown ? ".button" : ".confirm", done));
 
-        List<String> lines = form.remarks(summary.emails());
-        if (isCut) {
-            lines.add(visit.text("check.older", Math.min(summary.emails(), MailDesk.MOST_COUNTED - 1)));
-        }
-        if (isSample) {
-            lines.add(visit.text("resend.sample", checked.size()));
-        }
+                List<String> lines = remarks(summary, isCut, isSample);
+
         lines.addAll(outcomes(done, skipped));
         return new BulkPage(
                         form,
@@ -66,6 +61,18 @@ record UndeliveredActions(BulkForm form) {
                                 item -> objectionTo(skipped.get(item.email().id()))),
                         skipped.containsValue(ResendRefusal.SUPPRESSED))
                 .render();
+    }
+
+        /** Includes the limits that have cut the confirmation short. */
+    private List<String> remarks(SelectionSummary summary, boolean isCut, boolean isSample) {
+        List<String> lines = form.remarks(summary.emails());
+        if (isCut) {
+            lines.add(form.visit().text("check.older", Math.min(summary.emails(), MailDesk.MOST_COUNTED - 1)));
+        }
+        if (isSample) {
+            lines.add(form.visit().text("resend.sample", summary.first().size()));
+        }
+        return lines;
     }
 
     private SelectionSummary.Item itemOf(LossSelection.Selected selected) {

@@ -153,7 +153,7 @@ abstract class BulkRepairContract extends OpenLossContract {
 
     @Test
     void an_email_that_bounced_only_at_a_forwarding_address_is_resent_only_if_the_box_is_ticked() throws IOException {
-        UUID id = send(welcome(ANN).subject("forwarded"));
+        send(welcome(ANN).subject("forwarded"));
         outbox.readBounce(
                 DeliveryReports.about(gateway.given().getFirst(), "ann@old-job.example", "5.1.1", "550 Unknown"));
         bounced(welcome(BOB).subject("bounced"));
