@@ -88,6 +88,18 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration><includeScope>provided</includeScope><outputDirectory>${project.build.directory}/lib-kafka</outputDirectory></configuration>
           </execution>
+          <execution>
+            <id>older-drivers</id>
+            <phase>process-test-classes</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.7</version></artifactItem>
+                <artifactItem><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.9</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/lib-drivers</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

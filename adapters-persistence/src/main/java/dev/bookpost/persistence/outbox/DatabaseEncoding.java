@@ -30,34 +30,24 @@ final class DatabaseEncoding {
     /** Runs the write. In a UTF-8 database that is all, and in any other it gets a savepoint. */
     <T> T write(Connection connection, Write<T> write) throws SQLException {
         String encoding = name(connection);
-        if (encoding.equals("UTF8") || !new SessionProbe(connection).isInTransaction()) {
+        SessionProbe session = new SessionProbe(connection);
+        if (encoding.equals("UTF8") || !session.isInTransaction()) {
             return write.run();
         }
-        execute(connection, "savepoint bookpost_encoding");
+        session.executeSavepointCommand("savepoint bookpost_encoding");
         try {
             T result = write.run();
-            execute(connection, "release savepoint bookpost_encoding");
+            session.executeSavepointCommand("release savepoint bookpost_encoding");
             return result;
         } catch (SQLException e) {
             if (!UNTRANSLATABLE_CHARACTER.equals(e.getSQLState())) {
                 throw e;
             }
-            execute(connection, "rollback to savepoint bookpost_encoding");
+            session.executeSavepointCommand("rollback to savepoint bookpost_encoding");
             throw new IllegalArgumentException(
                     "The email has characters that the database's encoding, " + encoding + ", cannot hold" + example(e)
                             + ". Remove them, or use a UTF8 database",
                     e);
-        }
-    }
-
-    /** JTA pools refuse JDBC's own methods for savepoints. */
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        } catch (SQLException e) {
-            if (!new SessionProbe(connection).hasLostOnlySavepoint(e)) {
-                throw e;
-            }
         }
     }
 

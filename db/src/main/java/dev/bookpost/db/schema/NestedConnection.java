@@ -67,7 +67,7 @@ final class NestedConnection implements InvocationHandler {
         return null;
     }
 
-    /** With {@code cleanupSavepoints=true}, pgjdbc 42.7.9 has released it already. If the transaction is lost, the next call fails. */
+    /** With {@code cleanupSavepoints=true}, pgjdbc up to 42.7.9 has released it already. If the transaction is lost, the next call fails. */
     private void releaseLastCommit() throws SQLException {
         try {
             connection.releaseSavepoint(lastCommit);

@@ -73,8 +73,22 @@ public record SessionProbe(Connection connection) {
     }
 
     /**
-     * Whether this error means only that the driver has already released a savepoint, and the transaction goes on. pgjdbc 42.7.9
-     * does that with {@code autosave=always&cleanupSavepoints=true}. Without autosave, the same error aborts the transaction.
+     * Runs a statement that sets, releases or rolls back to a savepoint. It is no error if the driver {@linkplain #hasLostOnlySavepoint
+     * has released that already}. The driver has then undone only the statement that failed, if any, and not those before it.
+     */
+    public void executeSavepointCommand(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql); // JTA pools refuse JDBC's own methods for savepoints
+        } catch (SQLException e) {
+            if (!hasLostOnlySavepoint(e)) {
+                throw e;
+            }
+        }
+    }
+
+    /**
+     * Whether this error means only that the driver has already released a savepoint, and the transaction goes on. pgjdbc up to
+     * 42.7.9 does that with {@code autosave=always&cleanupSavepoints=true}. Without autosave, the same error aborts the transaction.
      */
     public boolean hasLostOnlySavepoint(Exception failure) {
         try {

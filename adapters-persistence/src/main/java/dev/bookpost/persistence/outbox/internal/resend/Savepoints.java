@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
+import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
@@ -32,21 +33,25 @@ final class Savepoints {
         db.execute("savepoint bookpost_kept");
         try {
             work.run();
-            if (db.family()
-                    == SQLDialect
-                            .POSTGRES) { // or each row that is locked before and changed afterwards needs a multixact
-                db.execute("release savepoint bookpost_kept");
+            // Otherwise each row that is locked before and changed afterwards needs a multixact.
+            if (db.family() == SQLDialect.POSTGRES) {
+                end(db, "release");
             }
             return Optional.empty();
         } catch (DataAccessException failure) {
             try {
-                db.execute("rollback to savepoint bookpost_kept");
+                end(db, "rollback to");
             } catch (DataAccessException lost) {
                 failure.addSuppressed(lost);
                 throw failure;
             }
             return Optional.of(failure);
         }
+    }
+
+    private static void end(DSLContext db, String command) {
+        db.connection(connection ->
+                new SessionProbe(connection).executeSavepointCommand(command + " savepoint bookpost_kept"));
     }
 
     /** Returns the work's result, or false if the database user may not do it. */

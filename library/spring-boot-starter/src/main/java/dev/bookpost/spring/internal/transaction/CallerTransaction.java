@@ -27,7 +27,7 @@ import org.springframework.util.ClassUtils;
  *
  * <p>If the database refuses the savepoint, as MariaDB does after reading an Aria table, the email is stored without one. A
  * database failure then makes the commit throw, and an invalid message leaves the earlier ones of its call queued. The same
- * holds for pgjdbc 42.7.9 with {@code autosave=always&cleanupSavepoints=true}, which releases the savepoint by itself.
+ * holds for pgjdbc up to 42.7.9 with {@code autosave=always&cleanupSavepoints=true}, which releases the savepoint by itself.
  */
 @NullMarked
 record CallerTransaction(DataSource dataSource) {
