@@ -101,8 +101,11 @@ public final class OwnConnections {
                 && Proxy.getInvocationHandler(connection).getClass().getName().contains("TransactionAware");
     }
 
-    /** Waits for the work even if it is interrupted, as a JDBC call would, and throws what the work throws. */
-    private static <T extends @Nullable Object> T onNewThread(Callable<T> work) throws SQLException {
+    /**
+     * Runs the work on a thread that has none of this one's state. It waits even if it is interrupted, as a JDBC call would, and throws
+     * what the work throws.
+     */
+    public static <T extends @Nullable Object> T onNewThread(Callable<T> work) throws SQLException {
         FutureTask<T> task = new FutureTask<>(work);
         CompletableFuture.runAsync(task, each -> NEW_THREADS.newThread(each).start())
                 .join();

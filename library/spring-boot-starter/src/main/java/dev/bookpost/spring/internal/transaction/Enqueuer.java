@@ -102,16 +102,27 @@ public final class Enqueuer {
     }
 
     private <T> T inCurrentTransaction(Work<T> work) {
-        if (!TransactionStates.isTransactionOpen() || !threadConnection.isManaged()) {
-            throw new IllegalTransactionStateException("There is no transaction on the outbox's DataSource. Call this"
-                    + " from a @Transactional method, so that the email commits with your other changes.");
-        }
+        requireTransaction();
         boolean mayCommit = TransactionStates.of(dataSource) != TransactionStates.State.OPEN && !mayHaveOuterWrites();
         T result = Objects.requireNonNull(
                 jdbc.execute((Connection connection) -> callerTransaction.withSavepoint(connection, work)));
         TransactionSynchronizationManager.registerSynchronization(
                 new CommitAndWakeUp(DataSourceUtils.getConnection(dataSource), mayCommit));
         return result;
+    }
+
+    private void requireTransaction() {
+        if (!TransactionStates.isTransactionOpen()) {
+            throw new IllegalTransactionStateException("There is no transaction on the outbox's DataSource. Call this"
+                    + " from a @Transactional method, so that the email commits with your other changes.");
+        }
+        if (!threadConnection.isManaged()) {
+            throw new IllegalTransactionStateException(
+                    "There is no transaction on the outbox's DataSource, because the current one"
+                            + " belongs to a transaction manager that does not manage it. Use that DataSource's own manager, name this"
+                            + " transaction's DataSource in bookpost.outbox.data-source, or send after the transaction. With JTA, see"
+                            + " docs/transactions.md.");
+        }
     }
 
     /** Spring does not say whose afterCommit callback is running. Uncommitted writes show that it is not ours. */

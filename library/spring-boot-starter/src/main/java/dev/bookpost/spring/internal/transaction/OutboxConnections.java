@@ -1,5 +1,6 @@
 package dev.bookpost.spring.internal.transaction;
 
+import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
 import java.sql.Connection;
@@ -18,6 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -74,9 +76,9 @@ public final class OutboxConnections implements AutoCloseable {
 
     /** Throws if the database is unavailable. Otherwise it remembers the usual URL, which then never has to be checked. */
     public void connect() throws SQLException {
-        try (Connection connection = getConnection()) {
+        try (Connection connection = borrow(primaryOrCallersTarget())) {
             if (sendsFromPrimaryOnly) {
-                urlsOfPrimary().add(connection.getMetaData().getURL());
+                urlsOf(primary()).add(connection.getMetaData().getURL());
             }
         }
     }
@@ -92,11 +94,42 @@ public final class OutboxConnections implements AutoCloseable {
         }
     }
 
+    /**
+     * Only Spring's router can be asked for its target. Another, such as that of MyBatis-Plus, shows by its connection's URL that it has
+     * followed this thread to a second database, and a new thread then borrows instead.
+     */
     Connection getConnection() throws SQLException {
+        DataSource target = primaryOrCallersTarget();
+        Connection connection = borrow(target);
+        if (!sendsFromPrimaryOnly || urlsOf(target).contains(urlOrClose(connection))) {
+            return connection;
+        }
+        connection.close();
+        return OwnConnections.onNewThread(() -> {
+            Connection unrouted = borrow(target);
+            urlsOf(target)
+                    .add(urlOrClose(unrouted)); // which also makes a lazy proxy choose its database on this thread
+            return unrouted;
+        });
+    }
+
+    private static String urlOrClose(Connection connection) throws SQLException {
+        try {
+            return connection.getMetaData().getURL();
+        } catch (SQLException | RuntimeException e) {
+            JdbcUtils.closeConnection(connection);
+            throw e;
+        }
+    }
+
+    private DataSource primaryOrCallersTarget() {
+        return routes && !sendsFromPrimaryOnly ? callersWritableTarget() : primary();
+    }
+
+    private Connection borrow(DataSource target) throws SQLException {
         // An entity manager that is open for the view is bound too, and keeps its connection between transactions.
         boolean mayHoldConnection =
                 !TransactionSynchronizationManager.getResourceMap().isEmpty();
-        DataSource target = routes && !sendsFromPrimaryOnly ? callersWritableTarget() : primary();
         // A JTA pool would enlist the spare, or refuse its use. The library leaves such a transaction by itself.
         boolean wouldEnlist = isInJta.getAsBoolean() && !new ThreadConnection(application).isManaged();
         if (spares == null || wouldEnlist) {
@@ -137,7 +170,7 @@ public final class OutboxConnections implements AutoCloseable {
     /** Whether an email that is enqueued on this connection would be sent. The answer is remembered for each URL. */
     boolean isDispatchedDatabase(Connection connection) throws SQLException {
         if (!isKnown(connection) && new SessionProbe(connection).identity().equals(identityOfPrimary())) {
-            urlsOfPrimary().add(connection.getMetaData().getURL());
+            urlsOf(primary()).add(connection.getMetaData().getURL());
         }
         return isKnown(connection);
     }
@@ -145,11 +178,11 @@ public final class OutboxConnections implements AutoCloseable {
     /** Like {@link #isDispatchedDatabase}, but it runs no query, and so is false for a URL that has not been checked. */
     boolean isKnown(Connection connection) throws SQLException {
         return !sendsFromPrimaryOnly
-                || urlsOfPrimary().contains(connection.getMetaData().getURL());
+                || urlsOf(primary()).contains(connection.getMetaData().getURL());
     }
 
-    private Set<String> urlsOfPrimary() {
-        return knownUrls.computeIfAbsent(primary(), unused -> ConcurrentHashMap.newKeySet());
+    private Set<String> urlsOf(DataSource target) {
+        return knownUrls.computeIfAbsent(target, unused -> ConcurrentHashMap.newKeySet());
     }
 
     private String identityOfPrimary() throws SQLException {

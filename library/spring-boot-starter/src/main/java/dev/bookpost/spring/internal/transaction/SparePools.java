@@ -2,7 +2,6 @@ package dev.bookpost.spring.internal.transaction;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.HikariPoolMXBean;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -11,7 +10,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
-import org.springframework.util.ClassUtils;
 
 /**
  * Connections for threads that may already hold one of the application's. If all of them waited for a second one from the
@@ -47,15 +45,17 @@ final class SparePools implements AutoCloseable {
      * full, finishes with a spare, and returns its own.
      */
     Connection getPooledOrSpare(DataSource dataSource) throws SQLException {
-        if (!(dataSource instanceof HikariDataSource pool) || !isFull(pool) || preparesConnections(pool)) {
+        DataSource pool = Wrappers.withoutLazyProxy(dataSource);
+        if (!FullPools.isFull(pool)) {
             return dataSource.getConnection();
         }
+        HikariDataSource spare = spareFor(pool);
         try {
-            if (!races.tryAcquire(pool.getConnectionTimeout(), TimeUnit.MILLISECONDS)) {
+            if (!races.tryAcquire(spare.getConnectionTimeout(), TimeUnit.MILLISECONDS)) {
                 return pool.getConnection();
             }
             try {
-                return ConnectionRace.run(pool, spareFor(pool));
+                return ConnectionRace.run(pool, spare);
             } finally {
                 races.release();
             }
@@ -65,27 +65,12 @@ final class SparePools implements AutoCloseable {
         }
     }
 
-    /** Like a wrapper, such a subclass may set a role or a tenant's schema, which a spare would lack. */
-    private static boolean preparesConnections(HikariDataSource pool) {
-        return ClassUtils.getMethod(pool.getClass(), "getConnection").getDeclaringClass() != HikariDataSource.class;
-    }
-
-    /** A connection that another thread is waiting for counts as taken. With none in use, as in an outage, a spare cannot help. */
-    private static boolean isFull(HikariDataSource pool) {
-        HikariPoolMXBean started = pool.getHikariPoolMXBean();
-        if (started == null) {
-            return false;
-        }
-        int inUse = started.getActiveConnections();
-        return inUse > 0 && inUse + started.getThreadsAwaitingConnection() >= pool.getMaximumPoolSize();
-    }
-
     private HikariDataSource spareFor(DataSource dataSource) {
         return spares.computeIfAbsent(
-                dataSource,
-                unused -> Wrappers.unwrap(dataSource, HikariDataSource.class)
+                Wrappers.withoutLazyProxy(dataSource),
+                pool -> Wrappers.unwrap(pool, HikariDataSource.class)
                         .map(this::copyOf)
-                        .orElseGet(() -> setAsideFrom(dataSource)));
+                        .orElseGet(() -> setAsideFrom(pool)));
     }
 
     /** Opens connections only while they are needed. */
@@ -109,8 +94,10 @@ final class SparePools implements AutoCloseable {
     private static HikariDataSource setAsideFrom(DataSource dataSource) {
         HikariConfig config = new HikariConfig();
         config.setPoolName("bookpost-spare");
-        config.setDataSource(dataSource);
+        config.setDataSource(new UnchangedPool(dataSource));
         config.setMaximumPoolSize(1);
+        config.setMaxLifetime(0); // a full pool would give the retired connection to someone else
+
         config.setInitializationFailTimeout(0); // connects at once, but also starts without the database
         return new HikariDataSource(config);
     }

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.util.ReflectionUtils;
@@ -45,5 +46,19 @@ final class Wrappers {
         return dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
+    }
+
+    /** Spring's lazy proxy only delays borrowing, so the connections of the pool behind it are the same. */
+    static DataSource withoutLazyProxy(DataSource dataSource) {
+        return dataSource instanceof LazyConnectionDataSourceProxy proxy
+                        && lenderOf(proxy) == LazyConnectionDataSourceProxy.class
+                ? requireNonNull(proxy.getTargetDataSource())
+                : dataSource;
+    }
+
+    /** Returns the class whose {@code getConnection} this data source runs. */
+    static Class<?> lenderOf(DataSource dataSource) {
+        return requireNonNull(ReflectionUtils.findMethod(dataSource.getClass(), "getConnection"))
+                .getDeclaringClass();
     }
 }
