@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.Mockito;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -390,6 +391,22 @@ class SpringSendersTest extends SpringHost {
         start(pool, bean("own", likeAMock), "bookpost.outbox." + property);
 
         assertThat(context.getBean("own")).isSameAs(likeAMock);
+    }
+
+    /** Unlike a mock, Mockito's spy has the class and the settings of the real sender. */
+    @ParameterizedTest
+    @ValueSource(strings = {"mail-sender=true", "mail-sender=false", "mail-sender-bean=own"})
+    void a_spied_sender_is_left_alone(String property) {
+        JavaMailSenderImpl spy = Mockito.spy(sender(provider));
+        start(pool, bean("own", spy), "bookpost.outbox." + property);
+        JavaMailSender bean = context.getBean("own", JavaMailSender.class);
+        Mockito.verify(bean, Mockito.never()).send(message(ANN));
+        Mockito.verifyNoMoreInteractions(bean);
+
+        bean.send(message(ANN));
+
+        Mockito.verify(bean).send(message(ANN));
+        assertThat(provider.recipients()).containsExactly(ANN);
     }
 
     @Test

@@ -110,10 +110,24 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
         return beans.containsBean(name) && beans.isSingleton(name);
     }
 
-    /** Users' tests replace the sender with a Mockito mock, which has no settings to read. */
+    /** Users' tests replace the sender with a Mockito mock or spy, and verify the calls that it gets. */
     private static boolean isMock(Object sender) {
-        return sender.getClass().getName().contains("$MockitoMock$")
+        return isKnownToMockito(sender)
+                || sender.getClass().getName().contains("$MockitoMock$")
                 || (sender instanceof JavaMailSenderImpl standard && Objects.isNull(standard.getSession()));
+    }
+
+    /** A spy has the class and the settings of the real sender, so only Mockito can tell. */
+    private static boolean isKnownToMockito(Object sender) {
+        try {
+            Class<?> mockito =
+                    Class.forName("org.mockito.Mockito", true, sender.getClass().getClassLoader());
+            Method details = mockito.getMethod("mockingDetails", Object.class);
+            return Boolean.TRUE.equals(
+                    details.getReturnType().getMethod("isMock").invoke(details.invoke(null, sender)));
+        } catch (ReflectiveOperationException | LinkageError notInATest) {
+            return false;
+        }
     }
 
     private static boolean isStandard(JavaMailSender sender) {
