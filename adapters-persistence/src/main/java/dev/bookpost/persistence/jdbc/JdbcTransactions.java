@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.jdbc;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -108,6 +109,18 @@ public final class JdbcTransactions {
             });
         } catch (SQLException e) {
             throw new DataAccessException("Transaction failed", e);
+        }
+    }
+
+    /** Runs one such transaction on this connection, without jOOQ. The first statement is sent together with the settings. */
+    @Internal
+    public void execute(Connection connection, String first, String... others) throws SQLException {
+        try (OpenTransaction transaction = new OpenTransaction(connection)) {
+            transaction.execute(String.join("; ", settings) + "; " + first);
+            for (String sql : others) {
+                transaction.execute(sql);
+            }
+            transaction.commit();
         }
     }
 

@@ -50,8 +50,14 @@ public final class MaintenanceTransaction implements AutoCloseable {
 
     private static MaintenanceTransaction begin(DataSource database, String isolation) throws SQLException {
         Connection connection = database.getConnection();
+        MaintenanceTransaction transaction;
         try {
-            MaintenanceTransaction transaction = new MaintenanceTransaction(connection);
+            transaction = new MaintenanceTransaction(connection);
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+        try {
             if (transaction.networkTimeout == 0) {
                 connection.setNetworkTimeout(Runnable::run, DEFAULT_NETWORK_TIMEOUT_MILLIS);
             }
@@ -67,8 +73,7 @@ public final class MaintenanceTransaction implements AutoCloseable {
                     """);
             return transaction;
         } catch (SQLException e) {
-            connection.close();
-            throw e;
+            throw transaction.closeAfter(e);
         }
     }
 
@@ -81,9 +86,18 @@ public final class MaintenanceTransaction implements AutoCloseable {
             transaction.execute(firstStatement);
             return transaction;
         } catch (SQLException e) {
-            transaction.connection.close();
-            throw e;
+            throw transaction.closeAfter(e);
         }
+    }
+
+    /** A firewall's rejection leaves the connection usable, so the pool must get it back as it was. */
+    private SQLException closeAfter(SQLException failure) {
+        try {
+            close();
+        } catch (SQLException broken) {
+            failure.addSuppressed(broken);
+        }
+        return failure;
     }
 
     /** Returns the connection. The caller must not commit or close it. */

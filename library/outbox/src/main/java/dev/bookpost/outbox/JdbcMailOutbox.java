@@ -121,8 +121,8 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * Starts sending in the background, unless it is already running. It can be started again after {@link #close}. Its
      * threads do not keep the JVM alive.
      *
-     * @throws IllegalStateException if there is nothing to send through, or if a privilege or setting of the database
-     *     would stop sending
+     * @throws IllegalStateException if there is nothing to send through, or if a privilege, a setting of the database
+     *     or a SQL firewall would stop sending
      */
     public synchronized void start() {
         if (isRunning()) {

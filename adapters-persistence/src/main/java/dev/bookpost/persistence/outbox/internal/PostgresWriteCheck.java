@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox.internal;
 
+import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds missing privileges on PostgreSQL. Without them, emails could be sent and their results never written. It uses plain
- * JDBC, so that a start does not wait for jOOQ to load.
+ * Finds missing privileges on PostgreSQL, without which emails could be sent and their results never written, and a firewall that
+ * would reject the dispatcher's transactions. It uses plain JDBC, so that a start does not wait for jOOQ to load.
  */
 @NullMarked
 public final class PostgresWriteCheck {
@@ -22,18 +23,38 @@ public final class PostgresWriteCheck {
                 unnest(array['SELECT', 'INSERT', 'UPDATE', 'DELETE']) privilege
             where not has_table_privilege(to_regclass(concat(quote_ident(?) || '.', name)), privilege)""";
 
+    /** It is written like the statements that claim and finish emails, but matches none. */
+    private static final String LIKE_THE_DISPATCHER = """
+            with finished as (
+                delete from email_outbox where id in (select id from email_outbox where id is null for update skip locked)
+                returning email_outbox.id)
+            select count(*) from finished""";
+
     private PostgresWriteCheck() {}
 
     /**
-     * Throws an {@link IllegalStateException} that names what to grant.
+     * Throws an {@link IllegalStateException} that names what to change.
      *
      * @param schema null for the search path
      */
     public static void run(DataSource database, @Nullable String schema) {
         String missing;
         try {
-            missing = Autocommit.call(database, connection -> findMissing(connection, schema));
+            missing = Autocommit.call(database, connection -> {
+                String privileges = findMissing(connection, schema);
+                if (privileges.isEmpty()) {
+                    // A migration may have locked the table, and a start does not wait for that.
+                    JdbcTransactions.forDispatcher(database, schema)
+                            .execute(
+                                    connection,
+                                    "set local lock_timeout = '100ms'",
+                                    "savepoint bookpost_check",
+                                    LIKE_THE_DISPATCHER);
+                }
+                return privileges;
+            });
         } catch (DataAccessException e) {
+            SqlFirewall.failIfRejected(e);
             return; // an outage may pass, and is left to the dispatcher
         }
         if (!missing.isEmpty()) {

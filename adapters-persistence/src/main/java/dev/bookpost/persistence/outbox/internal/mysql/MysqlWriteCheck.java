@@ -1,6 +1,7 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
 import dev.bookpost.persistence.jdbc.internal.OwnConnections;
+import dev.bookpost.persistence.outbox.internal.SqlFirewall;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -12,7 +13,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Finds privileges and settings that would stop sending or cleanup on MySQL and MariaDB, by trying writes that match no
+ * Finds privileges, settings and firewalls that would stop sending or cleanup on MySQL and MariaDB, by trying writes that match no
  * row. It uses plain JDBC, so that a start does not wait for jOOQ to load.
  */
 @NullMarked
@@ -26,20 +27,25 @@ public final class MysqlWriteCheck {
 
     private MysqlWriteCheck() {}
 
-    /** Takes the tables' qualified names, and throws an {@link IllegalStateException} that names what to change. */
+    /** Takes the tables' qualified names, that of the emails first, and throws an {@link IllegalStateException} that names what to change. */
     public static void run(DataSource database, List<String> tables) {
         try {
             OwnConnections.call(database, connection -> {
                 try (ReadCommitted transaction = new ReadCommitted(connection, false);
                         Statement statement = connection.createStatement()) {
                     transaction.begin();
+                    statement.execute("savepoint bookpost_check");
+                    statement.execute(
+                            "select id from " + tables.getFirst() + " where id is null for update skip locked");
                     for (String table : tables) {
                         tryWrites(statement, table);
                     }
+                    transaction.commit();
                     return true;
                 }
             });
         } catch (SQLException e) {
+            SqlFirewall.failIfRejected(e);
             if (FIXES.containsKey(e.getErrorCode())) {
                 throw new IllegalStateException(
                         "The outbox cannot write to its tables: " + e.getMessage() + ". " + FIXES.get(e.getErrorCode()),
@@ -61,7 +67,7 @@ public final class MysqlWriteCheck {
 
     private static List<String> requiredColumns(Statement statement, String table) throws SQLException {
         List<String> names = new ArrayList<>();
-        try (ResultSet empty = statement.executeQuery("select * from " + table + " limit 0")) {
+        try (ResultSet empty = statement.executeQuery("select * from " + table + " where 1 = 0")) {
             ResultSetMetaData columns = empty.getMetaData();
             for (int i = 1; i <= columns.getColumnCount(); i++) {
                 if (columns.isNullable(i) == ResultSetMetaData.columnNoNulls) {

@@ -65,15 +65,18 @@ final class ReadCommitted implements AutoCloseable {
         if (connection.isClosed()) {
             return;
         }
-        if (!committed) {
-            end("rollback");
-        }
-        if (isH2) {
-            connection.setTransactionIsolation(sessionIsolation);
-        }
-        connection.setAutoCommit(autoCommit);
-        if (needsTimeout) {
-            connection.setNetworkTimeout(Runnable::run, 0);
+        try {
+            if (!committed) {
+                end("rollback");
+            }
+            if (isH2) {
+                connection.setTransactionIsolation(sessionIsolation);
+            }
+            connection.setAutoCommit(autoCommit);
+        } finally { // a firewall may reject the rollback
+            if (needsTimeout && !connection.isClosed()) {
+                connection.setNetworkTimeout(Runnable::run, 0);
+            }
         }
     }
 }
