@@ -86,6 +86,7 @@ packages_for() {
     dnf:dkimverify) echo python3-dkimpy python3-pynacl ;;
     apt-get:korean-font) echo fontconfig fonts-noto-cjk ;;
     dnf:korean-font) echo fontconfig google-noto-sans-cjk-fonts ;;
+    apt-get:mariadb) echo mariadb-client-core ;;
     apt-get:mariadbd) echo mariadb-server-core mariadb-client-core ;;
     dnf:mariadbd) echo mariadb-server ;;
     *:mariadbd) echo mariadb ;;

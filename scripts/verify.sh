@@ -121,7 +121,7 @@ check_named_classes_ran() {
 require_test_tools() {
   local part
   require_build_tools
-  [ "$goal" = test ] || require curl jq ps openssl chromedriver psql
+  [ "$goal" = test ] || require curl jq ps openssl chromedriver psql mariadb
   [ "$goal" = test ] || has_test_server mariadb "${options[@]}" || require mariadbd
   for part in "${parts[@]:-}"; do
     case $part in

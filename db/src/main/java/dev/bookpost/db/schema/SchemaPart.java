@@ -22,6 +22,8 @@ public enum SchemaPart {
     BOOKPOST,
     SAMPLE;
 
+    private static final String FIRST_OUTBOX_SCRIPT = "V1__outbox.sql";
+
     /** Returns the name of the folder under {@code db/}. */
     public String folder() {
         return name().toLowerCase(Locale.ROOT);
@@ -71,7 +73,7 @@ public enum SchemaPart {
             }
             RequiredPrivileges.toCreateTables(transaction);
             flyway(transaction).target("1").skipExecutingMigrations(true).load().migrate();
-            transaction.execute(this == OUTBOX ? firstOutboxScript() : firstBookingScript(transaction));
+            transaction.execute(this == OUTBOX ? outboxScript(FIRST_OUTBOX_SCRIPT) : firstBookingScript(transaction));
         }
         flyway(transaction).target(version).load().migrate();
     }
@@ -79,9 +81,12 @@ public enum SchemaPart {
     // The first two scripts are released, so their checksums cannot change. Flyway records them as they are, and they
     // run with the corrections below.
 
-    /** Leaves out ALTER ROLE, which would impose our timeout on every application that uses the role. */
-    private static String firstOutboxScript() {
-        return Scripts.read("db/outbox/V1__outbox.sql").replaceFirst("(?s)do \\$\\$.*?end \\$\\$;", "");
+    /** Returns a script as it runs. The first one loses its ALTER ROLE, which would impose our timeout on every user of the role. */
+    static String outboxScript(String file) {
+        String script = MigrationFolder.POSTGRESQL.read(file);
+        return file.equals(FIRST_OUTBOX_SCRIPT)
+                ? script.replaceFirst("(?s)-- A frozen process.*?end \\$\\$;\\s*", "")
+                : script;
     }
 
     /** Uses btree_gist in whichever schema it is installed. Default operator classes are found in any schema. */
@@ -94,7 +99,7 @@ public enum SchemaPart {
         return script;
     }
 
-    private FluentConfiguration flyway(MaintenanceTransaction transaction) throws SQLException {
+    FluentConfiguration flyway(MaintenanceTransaction transaction) throws SQLException {
         return Flyway.configure(SchemaPart.class.getClassLoader())
                 .dataSource(NestedConnection.dataSource(transaction.connection()))
                 .locations("classpath:db/" + folder())

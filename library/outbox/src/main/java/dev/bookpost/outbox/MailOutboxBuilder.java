@@ -242,6 +242,18 @@ public final class MailOutboxBuilder {
                 || OutboxStoreException.translating(new OutboxDatabase(dataSource, schema)::isMigrated);
     }
 
+    /**
+     * Returns the SQL of the migrations that {@link #build} would apply, for a DBA to review and run. It only reads the migration
+     * history. The result is empty if nothing is pending, or with a store of your own.
+     *
+     * @throws OutboxStoreException if the database is unavailable, or the history cannot be read
+     */
+    public String migrationSql() {
+        return dataSource == null
+                ? ""
+                : OutboxStoreException.translating(new OutboxDatabase(dataSource, schema)::migrationSql);
+    }
+
     /** Sets how many emails this process sends to a provider at once, from 1 to 100. The default is 4. */
     public MailOutboxBuilder connections(int connections) {
         require(connections >= 1 && connections <= MAX_CONNECTIONS, "connections must be from 1 to 100");

@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.PostgresWriteCheck;
+import dev.bookpost.persistence.outbox.internal.SqlFirewall;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlWriteCheck;
 import java.sql.Connection;
@@ -58,11 +59,22 @@ record OutboxDatabase(DataSource dataSource, String schema) {
                 : migrations(dataSource, database).isUsable());
     }
 
+    String migrationSql() {
+        Detected database = detect();
+        return outsideTransaction(() -> database.kind() == DatabaseKind.POSTGRESQL
+                ? Migrator.outboxSql(dataSource, schema)
+                : migrations(dataSource, database).sql());
+    }
+
     private <T> T outsideTransaction(Supplier<T> work) {
         try {
             return OwnConnections.outsideTransaction(dataSource, work);
         } catch (SQLException e) {
             throw unavailable(e);
+        } catch (FlywayException e) {
+            throw SqlFirewall.explain(e)
+                    .map(explanation -> new FlywayException(explanation, e))
+                    .orElse(e);
         }
     }
 

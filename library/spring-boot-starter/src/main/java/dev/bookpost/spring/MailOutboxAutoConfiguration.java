@@ -20,6 +20,7 @@ import dev.bookpost.spring.internal.config.SpringMailProperties;
 import dev.bookpost.spring.internal.config.Switch;
 import dev.bookpost.spring.internal.schema.ApplicationMigrations;
 import dev.bookpost.spring.internal.schema.FlywayHistory;
+import dev.bookpost.spring.internal.schema.PendingMigrations;
 import dev.bookpost.spring.internal.sender.MailSenders;
 import dev.bookpost.spring.internal.sender.MailServerSetup;
 import dev.bookpost.spring.internal.sender.OutboxBean;
@@ -156,25 +157,34 @@ public class MailOutboxAutoConfiguration {
         try {
             connections.connect();
         } catch (SQLException | RuntimeException unavailable) {
-            if (properties.migrate()) {
-                throw unavailable;
+            if (!properties.migratesAtStartup()) {
+                return builder.build(); // it logs the reason, and detects the database at its first use
             }
-            return builder.build(); // it logs the reason, and detects the database at its first use
+            throw explain(unavailable);
         }
         ApplicationMigrations migrations = new ApplicationMigrations(context, database);
-        migrations.runFirst();
-        if (properties.migrate()) {
+        migrations.runBeforeMigrating();
+        if (properties.migratesAtStartup()) {
             migrations.otherUser().ifPresent(builder::migrationDataSource);
         } else if (!builder.isMigrated()) {
-            throw new OutboxSetupException(
-                    "bookpost.outbox.migrate is false, but the outbox's schema is missing or out of date, or this role cannot use it.",
-                    migrations.isPostgres()
-                            ? "As its owner, run: bookpost migrate --outbox-schema "
-                                    + requireNonNullElse(properties.schema(), "bookpost")
-                                    + ". Then check the grants in docs/databases.md."
-                            : "Create the tables as a user who may do so, and check the grants in docs/databases.md.");
+            migrations.run(); // one of them may be the outbox's script
+            if (!builder.isMigrated()) {
+                throw PendingMigrations.refuse(builder, properties, migrations.isPostgres());
+            }
         }
         return builder.build();
+    }
+
+    /** Spring's own report would blame the bean's type, which names PostgreSQL whatever the database is. */
+    private static OutboxSetupException explain(Exception unavailable) {
+        if (unavailable instanceof OutboxSetupException explained) {
+            return explained;
+        }
+        OutboxSetupException failure = new OutboxSetupException(
+                "The outbox could not connect to its database: " + unavailable.getMessage(),
+                "Check the DataSource's URL, user and password, and that the database is running.");
+        failure.initCause(unavailable);
+        return failure;
     }
 
     @Bean

@@ -46,6 +46,7 @@ class SettingsReferenceTest {
             console-time-zone     timeZone       console.time-zone
             -                     keepSubjects   keep-subjects
             -                     skipMigrations migrate
+            -                     migrationSql   migration-script
             -                     tracing        tracing
             """.lines().map(line -> List.of(line.split(" +"))).toList();
 

@@ -1,6 +1,7 @@
 package dev.bookpost.db.schema.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,6 +42,16 @@ public enum MigrationFolder {
         return path;
     }
 
+    /** Returns the text of one of its scripts. */
+    public String read(String file) {
+        String resource = "/" + path + "/" + file;
+        try (InputStream script = requireNonNull(getClass().getResourceAsStream(resource), resource)) {
+            return new String(script.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Returns whether Flyway's history table shows that all these scripts, and no others, were applied unchanged. */
     public boolean matchesHistory(Connection connection, String table) throws SQLException {
         Set<String> applied = new HashSet<>();
@@ -68,7 +79,7 @@ public enum MigrationFolder {
     }
 
     /** Flyway's checksum, which ignores line endings. */
-    private static int checksum(String script) {
+    static int checksum(String script) {
         CRC32 crc = new CRC32();
         script.lines().forEach(line -> crc.update(line.getBytes(UTF_8)));
         return (int) crc.getValue();

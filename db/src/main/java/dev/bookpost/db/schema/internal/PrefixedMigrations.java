@@ -48,6 +48,35 @@ public final class PrefixedMigrations {
     /** Only keeping contents and resending need these, so a user without a grant on them can still send. */
     private static final List<String> OPTIONAL_TABLES = List.of("kept", "copy");
 
+    private static final String HOW_TO_APPLY = """
+            Apply it in the application's database, with a client that stops at the first error: mysql DATABASE < FILE
+            If it is interrupted, apply it again.""";
+
+    /**
+     * SIGNAL needs a stored program, so the message about a wrong version is the name of a column that does not exist. The client's
+     * character set would otherwise become part of the generated columns.
+     */
+    private static final String MYSQL_BEGINNING = """
+            set @bookpost_check = if(
+                %s,
+                'do 0', 'select `%s`');
+            prepare bookpost_check from @bookpost_check;
+            deallocate prepare bookpost_check;
+            set @bookpost_check = null;
+
+            set @bookpost_charset = @@character_set_client, @bookpost_collation = @@collation_connection;
+            set character_set_client = utf8mb4, character_set_connection = utf8mb4;
+            """;
+
+    private static final String MYSQL_END = """
+            commit;
+
+            set character_set_client = @bookpost_charset, collation_connection = @bookpost_collation;
+            set @bookpost_charset = null, @bookpost_collation = null;
+            """;
+
+    private static final String H2_BEGINNING = "select case when not %s then signal('45000', '%s') end;\n";
+
     private final DataSource database;
     private final boolean isH2;
     private final String name;
@@ -93,7 +122,7 @@ public final class PrefixedMigrations {
         return quote + name.replace(quote, quote + quote) + quote + "." + prefix + table;
     }
 
-    /** Returns the qualified names of the tables that sending needs. */
+    /** Returns the qualified names of the tables that sending needs, that of the emails first. */
     public List<String> qualifiedTables() {
         return TABLES.stream().map(this::qualified).toList();
     }
@@ -188,6 +217,25 @@ public final class PrefixedMigrations {
                 }
             }
         }
+    }
+
+    /** Returns the SQL that {@link #migrate} would run, or an empty string. It changes nothing. */
+    public String sql() {
+        MigrationScript script = MigrationScript.of(folder(), flyway().info());
+        if (script.pending().isEmpty()) {
+            return "";
+        }
+        String history = flyway().getConfiguration().getTable();
+        List<String> grants = tableNames(prefix).stream()
+                .map(table -> "grant select, insert, update, delete on " + table + " to APP_USER;")
+                .toList();
+        return script.header(isH2 ? "Apply it in the application's schema." : HOW_TO_APPLY, grants)
+                + script.createHistory(history)
+                + (isH2 ? H2_BEGINNING : MYSQL_BEGINNING)
+                        .formatted(script.hasStartingVersion(history), script.wrongVersion())
+                + script.migrations(file -> folder().read(file).replace("${prefix}", prefix))
+                + script.recordInHistory(history)
+                + (isH2 ? "" : MYSQL_END);
     }
 
     private static boolean isDenied(Throwable failure) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.spring.TransactionalOutbox;
@@ -13,7 +14,9 @@ import dev.bookpost.tests.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -25,9 +28,11 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.mail.SimpleMailMessage;
@@ -140,6 +145,70 @@ class SpringConnectionsTest extends SpringHost {
         }
 
         assertThat(awaitAccepted(1)).hasSize(1);
+    }
+
+    /** Such a router, like that of MyBatis-Plus, does not extend Spring's. */
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "true, true"})
+    void any_router_that_follows_the_thread_leaves_the_email_where_it_is_sent(boolean otherHasTables, boolean isLazy) {
+        HikariDataSource other = pool(Sql.emptyDatabase().url(), 2);
+        if (otherHasTables) {
+            MailOutbox.builder(other).build().close();
+        }
+        DataSource router = new DelegatingDataSource(pool) {
+            @Override
+            public DataSource getTargetDataSource() {
+                return ROUTE.get() == null ? pool : other;
+            }
+        };
+        DataSource routed = isLazy ? new LazyConnectionDataSourceProxy(router) : router;
+        start(routed, beans -> {});
+
+        ROUTE.set("other");
+        try {
+            send();
+            transaction(routed, true).executeWithoutResult(status -> send());
+            assertThatThrownBy(() -> transaction(routed, false).executeWithoutResult(status -> send()))
+                    .hasMessageContaining("another database");
+            assertThat(context.getBean(JdbcMailOutbox.class)
+                            .list(Set.of(MailState.values()), null, 10)
+                            .items())
+                    .hasSize(2);
+        } finally {
+            ROUTE.remove();
+        }
+
+        assertThat(awaitAccepted(2)).hasSize(2);
+    }
+
+    @Test
+    void a_transaction_of_another_data_source_is_told_which_manager_to_use() {
+        start();
+        TransactionalOutbox emails = context.getBean(TransactionalOutbox.class);
+        TransactionTemplate other = transaction(pool(DATABASE_URL, 1), false);
+
+        for (Runnable call : List.<Runnable>of(this::send, () -> emails.enqueue(welcome(ANN)))) {
+            assertThatThrownBy(() -> other.executeWithoutResult(status -> call.run()))
+                    .hasMessageContainingAll("transaction manager", "bookpost.outbox.data-source")
+                    .hasMessageNotContaining("Call this from a @Transactional method");
+        }
+        assertThatThrownBy(() -> emails.enqueue(welcome(ANN))).hasMessageContaining("@Transactional method");
+    }
+
+    @Test
+    void a_refused_login_is_explained_without_a_stack_trace() {
+        HikariDataSource refused = pool(DATABASE_URL + "&user=nobody", 1);
+
+        try (LogRecorder log = new LogRecorder("ROOT")) {
+            assertThatThrownBy(() -> start(refused, beans -> {})).hasRootCauseInstanceOf(SQLException.class);
+
+            assertThat(log.messages())
+                    .filteredOn(line -> line.contains("APPLICATION FAILED TO START"))
+                    .singleElement()
+                    .asString()
+                    .contains("could not connect", "nobody")
+                    .doesNotContain("PostgresMailOutbox");
+        }
     }
 
     @Test

@@ -1,10 +1,12 @@
 package dev.bookpost.tests.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.schema.internal.MigrationFolder;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.tests.alerts.LossContract;
 import dev.bookpost.tests.blame.OutageContract;
 import dev.bookpost.tests.jdbc.Jdbc;
@@ -18,15 +20,18 @@ import dev.bookpost.tests.resend.MixedLossesContract;
 import dev.bookpost.tests.schema.MigrationContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
+import dev.bookpost.tests.spring.PoolsContract;
 import dev.bookpost.tests.spring.StarterContract;
 import dev.bookpost.tests.spring.StarterSchemaContract;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class H2Test {
 
@@ -227,6 +232,29 @@ class H2Test {
 
                 assertThat(MailOutbox.builder(pool).isMigrated()).isTrue();
             }
+        }
+    }
+
+    @Test
+    void the_script_creates_the_tables_once() {
+        DataSource database = new DriverManagerDataSource(inMemory(""));
+        MailOutboxBuilder builder = MailOutbox.builder(database);
+        String script = builder.migrationSql();
+
+        Jdbc.query(database, script);
+
+        assertThat(builder.isMigrated()).isTrue();
+        assertThat(builder.migrationSql()).isEmpty();
+        assertThatThrownBy(() -> Jdbc.query(database, script))
+                .rootCause()
+                .hasMessageStartingWith("This script is only for version 0");
+    }
+
+    @Nested
+    class Pools extends PoolsContract {
+        @Override
+        protected String createDatabase() {
+            return inMemory("");
         }
     }
 

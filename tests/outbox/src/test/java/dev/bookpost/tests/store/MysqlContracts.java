@@ -9,6 +9,7 @@ import dev.bookpost.db.schema.internal.MigrationFolder;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.tests.alerts.LossContract;
 import dev.bookpost.tests.blame.OutageContract;
 import dev.bookpost.tests.jdbc.Jdbc;
@@ -24,7 +25,10 @@ import dev.bookpost.tests.resend.DeletionSizeContract;
 import dev.bookpost.tests.resend.MixedLossesContract;
 import dev.bookpost.tests.schema.MigrationContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
+import dev.bookpost.tests.schema.MigrationScriptContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
+import dev.bookpost.tests.spring.FirewallContract;
+import dev.bookpost.tests.spring.PoolsContract;
 import dev.bookpost.tests.spring.SpareConnectionsContract;
 import dev.bookpost.tests.spring.StarterContract;
 import dev.bookpost.tests.spring.StarterSchemaContract;
@@ -35,15 +39,37 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** All contracts in one class, so that they run in one JVM and need only one server. */
 abstract class MysqlContracts {
 
     abstract MysqlServer server();
+
+    @Nested
+    class MigrationScript extends MigrationScriptContract {
+        @Override
+        protected String load(int format) throws SQLException {
+            String url = server().createDatabase();
+            return format == 0 ? url : ReleasedTables.loadMariaDbDump(format, url);
+        }
+
+        @Test
+        void a_migration_that_failed_is_repeated() throws SQLException {
+            DataSource database = new DriverManagerDataSource(load(4) + "&allowMultiQueries=true");
+            Jdbc.query(database, "update bookpost_flyway set success = false order by installed_rank desc limit 1");
+            MailOutboxBuilder builder = MailOutbox.builder(database);
+
+            Jdbc.query(database, builder.migrationSql());
+
+            assertThat(builder.isMigrated()).isTrue();
+        }
+    }
 
     @Nested
     class MigrationHistory extends MigrationHistoryContract {
@@ -300,6 +326,22 @@ abstract class MysqlContracts {
 
     @Nested
     class SpareConnections extends SpareConnectionsContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Pools extends PoolsContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Firewall extends FirewallContract {
         @Override
         protected String createDatabase() {
             return server().createDatabase();

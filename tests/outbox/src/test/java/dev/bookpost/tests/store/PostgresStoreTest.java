@@ -15,9 +15,13 @@ import dev.bookpost.tests.operations.LargeConsoleContract;
 import dev.bookpost.tests.operations.SupportContract;
 import dev.bookpost.tests.resend.MixedLossesContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
+import dev.bookpost.tests.schema.MigrationScriptContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
+import dev.bookpost.tests.spring.FirewallContract;
+import dev.bookpost.tests.spring.PoolsContract;
 import dev.bookpost.tests.spring.SpareConnectionsContract;
 import dev.bookpost.tests.spring.StarterSchemaContract;
+import dev.bookpost.tests.upgrade.ReleasedDatabase;
 import jakarta.mail.internet.MimeMessage;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -38,10 +42,37 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class Pools extends PoolsContract {
+        @Override
+        protected String createDatabase() {
+            return Sql.emptyDatabase().url();
+        }
+    }
+
+    @Nested
+    class Firewall extends FirewallContract {
+        @Override
+        protected String createDatabase() {
+            return Sql.emptyDatabase().url();
+        }
+    }
+
+    @Nested
     class StarterSchema extends StarterSchemaContract {
         @Override
         protected String createDatabase() {
             return Sql.emptyDatabase().url();
+        }
+    }
+
+    @Nested
+    class MigrationScript extends MigrationScriptContract {
+        @Override
+        protected String load(int format) {
+            return (format == 0
+                            ? Sql.emptyDatabase()
+                            : ReleasedDatabase.valueOf("LIBRARY_" + format).load())
+                    .url();
         }
     }
 

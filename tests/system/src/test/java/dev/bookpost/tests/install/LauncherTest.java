@@ -344,7 +344,7 @@ class LauncherTest {
 
     private void mavenForVerify(String body) throws IOException {
         jdk("jdks/current", 21);
-        for (String tool : List.of("jq", "ps", "openssl", "chromedriver", "psql", "mariadbd")) {
+        for (String tool : List.of("jq", "ps", "openssl", "chromedriver", "psql", "mariadb", "mariadbd")) {
             script("bin/" + tool, "true");
         }
         script("bin/mvn", body);

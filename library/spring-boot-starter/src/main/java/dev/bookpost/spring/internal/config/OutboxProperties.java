@@ -41,6 +41,8 @@ import org.springframework.util.StringUtils;
  *     kept emails, and only the links in the booking service's.
  * @param alertWebhookUrl Slack, Discord or Teams webhook that is told when sending stops, or emails are delayed or lost.
  * @param migrate Whether to create and upgrade the tables at startup.
+ * @param migrationScript File to which the SQL of pending migrations is written, for a DBA to apply. The tables are then never
+ *     migrated at startup.
  * @param dispatch Whether this process sends emails. If false, it only enqueues them.
  * @param mailSender Whether the application's JavaMailSender enqueues its messages instead of sending them.
  * @param mailSenderBean Name of the JavaMailSender bean that the outbox uses, if there are several.
@@ -74,6 +76,7 @@ public record OutboxProperties(
         @Nullable String secretKey,
         @Nullable URI alertWebhookUrl,
         @DefaultValue("true") boolean migrate,
+        @Nullable String migrationScript,
         @DefaultValue("true") boolean dispatch,
         boolean mailSender,
         @Nullable String mailSenderBean,
@@ -86,6 +89,11 @@ public record OutboxProperties(
 
     public static OutboxProperties of(Environment environment) {
         return Binder.get(environment).bindOrCreate("bookpost.outbox", OutboxProperties.class);
+    }
+
+    /** Whether the starter may change the tables. An application that asks for a script runs only reviewed SQL. */
+    public boolean migratesAtStartup() {
+        return migrate && !StringUtils.hasText(migrationScript);
     }
 
     /** Whether the provider is {@code capture://default}. */
@@ -129,7 +137,7 @@ public record OutboxProperties(
         if (allowedRecipients != null) {
             set("allowed-recipients", () -> builder.allowedRecipients(allowedRecipients.toArray(String[]::new)));
         }
-        if (!migrate) {
+        if (!migratesAtStartup()) {
             builder.skipMigrations();
         }
     }

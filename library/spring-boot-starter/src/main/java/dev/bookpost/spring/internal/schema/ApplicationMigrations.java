@@ -34,10 +34,15 @@ public record ApplicationMigrations(ApplicationContext context, DataSource datab
      * Runs them before the outbox creates its tables beside the application's, because they may drop every table. On
      * PostgreSQL the outbox has its own schema, so the order is free.
      */
-    public void runFirst() throws SQLException {
+    public void runBeforeMigrating() throws SQLException {
         if (!isPostgres()) {
-            INITIALIZERS.forEach(this::beansOf);
+            run();
         }
+    }
+
+    /** Runs them now, unless they have run. */
+    public void run() {
+        INITIALIZERS.forEach(this::beansOf);
     }
 
     /** Returns a data source of Flyway or Liquibase that reaches the outbox's database as another user. */

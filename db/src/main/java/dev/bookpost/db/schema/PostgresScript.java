@@ -1,0 +1,92 @@
+package dev.bookpost.db.schema;
+
+import dev.bookpost.db.schema.internal.MigrationFolder;
+import dev.bookpost.db.schema.internal.MigrationScript;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+import org.flywaydb.core.api.FlywayException;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes what {@link Migrator#migrateOutbox} would run as a script for one transaction, which leaves the session as it was. */
+@NullMarked
+final class PostgresScript {
+
+    private static final String HOW_TO_APPLY = """
+            Apply it in one transaction, as the owner of the schema: psql -1 -v ON_ERROR_STOP=1 -f FILE
+            If it times out because the tables are in use, apply it again. In Liquibase, set splitStatements to false.""";
+
+    /** The settings are not local, or without a transaction the tables would be created in another schema. */
+    private static final String BEGINNING = """
+            select pg_advisory_xact_lock(hashtext('dev.bookpost.migrations'));
+            select set_config('bookpost.search_path', current_setting('search_path'), false),
+                   set_config('bookpost.lock_timeout', current_setting('lock_timeout'), false);
+            set search_path = %s;
+            set lock_timeout = '1500ms';
+
+            """;
+
+    private static final String CREATE_SCHEMA = """
+            do $$ begin
+                if to_regnamespace('%1$s') is null then
+                    create schema %1$s;
+                end if;
+            end $$;
+
+            """;
+
+    private static final String VERSION_CHECK = """
+            do $$ begin
+                if not %s then
+                    raise exception '%s';
+                end if;
+            end $$;
+            """;
+
+    private static final String END = """
+
+            select set_config('search_path', current_setting('bookpost.search_path'), false),
+                   set_config('lock_timeout', current_setting('bookpost.lock_timeout'), false);
+            """;
+
+    private PostgresScript() {}
+
+    static String write(DataSource database, String schema) {
+        MigrationScript script = read(database, schema);
+        if (script.pending().isEmpty()) {
+            return "";
+        }
+        String quoted = MaintenanceTransaction.quote(schema);
+        String history = SchemaPart.OUTBOX.historyTable();
+        return script.header(HOW_TO_APPLY, grants(quoted))
+                + BEGINNING.formatted(quoted)
+                + (script.isFirst() ? CREATE_SCHEMA.formatted(quoted) : "")
+                + script.createHistory(history)
+                + VERSION_CHECK.formatted(script.hasStartingVersion(history), script.wrongVersion())
+                + script.migrations(SchemaPart::outboxScript)
+                + script.recordInHistory(history)
+                + END;
+    }
+
+    private static MigrationScript read(DataSource database, String schema) {
+        try (MaintenanceTransaction transaction = MaintenanceTransaction.readOnlyWithTimeout(database)) {
+            return MigrationScript.of(
+                    MigrationFolder.POSTGRESQL,
+                    SchemaPart.OUTBOX
+                            .flyway(transaction)
+                            .defaultSchema(schema)
+                            .load()
+                            .info());
+        } catch (SQLException e) {
+            throw new FlywayException("Could not read the database's schema version: " + e.getMessage(), e);
+        }
+    }
+
+    private static List<String> grants(String schema) {
+        return List.of(
+                "grant usage on schema " + schema + " to APP_USER;",
+                "grant select, insert, update, delete on all tables in schema " + schema + " to APP_USER;",
+                "alter default privileges in schema " + schema
+                        + " grant select, insert, update, delete on tables to APP_USER;");
+    }
+}

@@ -1,0 +1,164 @@
+package dev.bookpost.tests.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.outbox.OutboxStoreException;
+import dev.bookpost.spring.MailOutboxAutoConfiguration;
+import dev.bookpost.spring.MailOutboxCustomizer;
+import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.store.StoreFixture;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.flyway.FlywayMigrationInitializer;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+
+/** A user without DDL rights gets the SQL of the pending migrations, and a DBA applies it. Format 0 is an empty database. */
+@Tag("slow")
+public abstract class MigrationScriptContract {
+
+    private final String user = "app_" + UUID.randomUUID().toString().substring(0, 8);
+    private final List<ScriptDatabase> databases = new ArrayList<>();
+
+    @TempDir
+    Path folder;
+
+    /** Returns the administrator's URL of a new database in this format. */
+    protected abstract String load(int format) throws SQLException;
+
+    private ScriptDatabase open(int format) throws SQLException {
+        databases.add(new ScriptDatabase(load(format), folder));
+        return databases.getLast();
+    }
+
+    @AfterEach
+    void dropUsers() {
+        databases.forEach(ScriptDatabase::close);
+    }
+
+    private static ApplicationContextRunner application(DataSource database) {
+        return new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(MailOutboxAutoConfiguration.class))
+                .withBean(DataSource.class, () -> database)
+                .withBean(MailOutboxCustomizer.class, () -> builder -> builder.gateway(new FakeGateway()))
+                .withPropertyValues("bookpost.outbox.from=hello@shop.example");
+    }
+
+    private static void assertSends(ApplicationContext context) throws SQLException {
+        MailOutbox outbox = context.getBean(MailOutbox.class);
+        try (Connection connection = Jdbc.begin(context.getBean(DataSource.class))) {
+            UUID id = outbox.enqueue(connection, StoreFixture.welcome("new@mail.example"));
+            connection.commit();
+            Eventually.until(() -> outbox.status(id).orElseThrow().state() == MailState.SENT);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, client", "4, client", "8, client", "0, flyway", "4, flyway", "8, flyway"})
+    void the_script_leaves_what_a_migration_leaves(int format, String tool) throws Exception {
+        ScriptDatabase database = open(format);
+        DataSource restricted = database.createUser(user);
+        List<String> before = database.schema();
+        List<String> settings = database.settings();
+
+        String script = MailOutbox.builder(restricted).migrationSql();
+
+        assertThat(database.schema()).isEqualTo(before);
+        if (tool.equals("client")) {
+            database.applyWithClient(script).expect(0);
+        } else {
+            database.applicationsFlyway(script).migrate();
+        }
+        database.grantAsListedIn(script);
+        ScriptDatabase migrated = open(format);
+        MailOutbox.builder(migrated.admin()).build().close();
+        assertThat(database.schema()).isNotEqualTo(before).containsExactlyElementsOf(migrated.schema());
+        assertThat(database.history()).isNotEmpty().containsExactlyElementsOf(migrated.history());
+        assertThat(database.settings()).isEqualTo(settings);
+        assertThat(MailOutbox.builder(restricted).migrationSql()).isEmpty();
+        database.outboxsFlyway().load().validate();
+        application(restricted)
+                .withPropertyValues("bookpost.outbox.migrate=false")
+                .run(MigrationScriptContract::assertSends);
+        assertThat(database.migrateToALaterRelease()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 4", "4, 8", "8, 4", "4, 0"})
+    void the_script_fails_on_another_version_and_changes_nothing(int writtenFor, int appliedTo) throws Exception {
+        String script = MailOutbox.builder(open(writtenFor).admin()).migrationSql();
+        ScriptDatabase other = open(appliedTo);
+        List<String> before = other.schema();
+
+        String output = other.applyWithClient(script).output();
+
+        assertThat(output)
+                .containsPattern(
+                        appliedTo == 0 ? "flyway.* exist" : "This script is only for version \\d+ of the outbox");
+        assertThat(other.schema()).isEqualTo(before);
+    }
+
+    @Test
+    void the_schema_option_is_followed_and_the_session_is_left_as_it_was() throws SQLException {
+        ScriptDatabase database = open(0);
+        MailOutboxBuilder builder = MailOutbox.builder(database.admin()).schema("order");
+
+        database.applyAndCompareSession(builder.migrationSql());
+
+        assertThat(builder.isMigrated()).isTrue();
+        assertThat(builder.schema("bookpost").isMigrated()).isFalse();
+    }
+
+    @Test
+    void a_history_that_a_migration_would_refuse_gets_no_script() throws SQLException {
+        ScriptDatabase database = open(4);
+        Jdbc.query(database.admin(), "update " + database.historyTable() + " set checksum = 1 where version = '1'");
+
+        assertThatThrownBy(MailOutbox.builder(database.admin())::migrationSql)
+                .isInstanceOf(OutboxStoreException.class)
+                .hasMessageContaining("V1__outbox.sql");
+    }
+
+    @Test
+    void the_starter_writes_the_script_and_starts_once_the_applications_flyway_has_it() throws Exception {
+        ScriptDatabase database = open(0);
+        Path file = folder.resolve("new/outbox.sql");
+        ApplicationContextRunner application =
+                application(database.admin()).withPropertyValues("bookpost.outbox.migration-script=" + file);
+
+        application.run(context -> assertThat(context).getFailure().hasMessageContaining(file.toString()));
+
+        assertThat(database.schema()).isEmpty();
+        assertThat(file).hasContent(MailOutbox.builder(database.admin()).migrationSql());
+        Flyway flyway = database.applicationsFlyway(Files.readString(file));
+        Files.delete(file);
+        application
+                // Lazy, so that it runs early only if the starter asks for it.
+                .withBean(
+                        FlywayMigrationInitializer.class,
+                        () -> new FlywayMigrationInitializer(flyway),
+                        bean -> bean.setLazyInit(true))
+                .run(MigrationScriptContract::assertSends);
+        assertThat(file).doesNotExist();
+    }
+}
