@@ -25,7 +25,7 @@ class SnippetsTest {
 
     private static final String IMPORTS = """
             com.sun.net.httpserver dev.bookpost.bootstrap dev.bookpost.domain.outbox dev.bookpost.outbox dev.bookpost.spring
-            dev.bookpost.testkit java.net java.time java.util java.util.concurrent org.junit.jupiter.api
+            dev.bookpost.testkit io.micrometer.observation java.net java.time java.util java.util.concurrent org.junit.jupiter.api
             org.springframework.beans.factory.annotation org.springframework.boot.test.context
             org.springframework.mail.javamail org.springframework.transaction.annotation
             """.transform(names -> names.replaceAll("(\\S+)\\s", "import $1.*; "))
