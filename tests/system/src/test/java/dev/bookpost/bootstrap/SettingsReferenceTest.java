@@ -46,7 +46,6 @@ class SettingsReferenceTest {
             console-time-zone     timeZone       console.time-zone
             -                     keepSubjects   keep-subjects
             -                     skipMigrations migrate
-            -                     migrationSql   migration-script
             -                     tracing        tracing
             """.lines().map(line -> List.of(line.split(" +"))).toList();
 
