@@ -32,7 +32,7 @@ record UndeliveredActions(BulkForm form) {
         LossSelection selection = selection(form.query());
         SelectionSummary summary = new SelectionSummary(form);
         boolean isCut = selection.preview(
-                visit.operations().transactions(),
+                visit.operations(),
                 batch -> summary.add(batch.stream().map(this::itemOf).toList()));
         List<TrackedMail> checked =
                 summary.first().stream().map(SelectionSummary.Item::email).toList();
@@ -46,7 +46,7 @@ record UndeliveredActions(BulkForm form) {
                 form.fieldsFor(selection.query(), Map.of("before", selection.shownAt(), "matched", summary.emails())),
                 form.text(isCountKnown ? ".button" : ".confirm", done));
 
-                List<String> lines = remarks(summary, isCut, isSample);
+        List<String> lines = remarks(summary, isCut, isSample);
 
         lines.addAll(outcomes(done, skipped));
         return new BulkPage(
@@ -63,7 +63,7 @@ record UndeliveredActions(BulkForm form) {
                 .render();
     }
 
-        /** Includes the limits that have cut the confirmation short. */
+    /** Includes the limits that have cut the confirmation short. */
     private List<String> remarks(SelectionSummary summary, boolean isCut, boolean isSample) {
         List<String> lines = form.remarks(summary.emails());
         if (isCut) {

@@ -92,8 +92,7 @@ public record Visit(
 
     /** Like {@link #resending}, for dismissing emails. */
     <R> R dismissing(Function<DismissEmailsUseCase, R> work) {
-        return explainingRefusal(
-                () -> work.apply(new DismissEmailsUseCase(operations.transactions(), operations.operator())));
+        return explainingRefusal(() -> work.apply(DismissEmailsUseCase.of(operations)));
     }
 
     private static <R> R explainingRefusal(Supplier<R> work) {

@@ -130,7 +130,7 @@ class ChecklistOutageTest extends SpringHost {
                 "spring.mail.username=shop",
                 "spring.mail.password=secret",
                 "bookpost.outbox.dispatch=false",
-                                ProductionChecklistTest.KEY,
+                ProductionChecklistTest.KEY,
                 "ALERT_WEBHOOK_URL=" + webhook.url());
         start(
                 pool,

@@ -37,6 +37,8 @@ class SnippetsTest {
     /** What the snippets assume that the reader's application has. */
     private static final String GIVEN = """
             javax.sql.DataSource dataSource; java.sql.Connection connection; JdbcMailOutbox outbox; JavaMailSender sender;
+            org.springframework.mail.SimpleMailMessage simpleMessage;
+
             jakarta.servlet.http.HttpServletRequest request; jakarta.servlet.http.HttpServletResponse response;
             String address, body, code, user, password; UUID id;
             OutgoingEmail email; jakarta.persistence.EntityManager entityManager; org.jooq.DSLContext dsl; org.slf4j.Logger log;

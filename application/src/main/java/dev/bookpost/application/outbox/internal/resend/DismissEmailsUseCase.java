@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox.internal.resend;
 
+import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
@@ -23,6 +24,11 @@ public record DismissEmailsUseCase(DeskTransactions transactions, Operator opera
 
     /** Keeps the action's transactions short. */
     private static final int BATCH = 100;
+
+    /** Returns it for the same operator and outbox. */
+    public static DismissEmailsUseCase of(Operations operations) {
+        return new DismissEmailsUseCase(operations.transactions(), operations.operator());
+    }
 
     /** Dismisses one email, or throws {@link ResendRefusedException}. */
     public void dismiss(UUID id) {

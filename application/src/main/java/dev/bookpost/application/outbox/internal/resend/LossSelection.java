@@ -2,6 +2,7 @@ package dev.bookpost.application.outbox.internal.resend;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.SubjectFilter;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.DeskTransactions;
@@ -46,7 +47,9 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
      *
      * @return whether that list was cut, so that an action may take older emails too
      */
-    public boolean preview(DeskTransactions transactions, Consumer<List<Selected>> work) {
+    public boolean preview(Operations operations, Consumer<List<Selected>> work) {
+        DeskTransactions transactions = operations.transactions();
+
         Listed listed = transactions.manage(this::list);
         forEachBatch(transactions, listed.ids(), work);
         return listed.isCut();
