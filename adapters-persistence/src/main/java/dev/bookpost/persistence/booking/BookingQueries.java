@@ -31,6 +31,7 @@ final class BookingQueries {
     static final Condition IS_SHARED = RESOURCE.TEACHER.ne(DSL.inline("")).or(RESOURCE.ROOM.ne(DSL.inline("")));
 
     static final Field<UUID[]> RESOURCE_IDS = DSL.param("resource_ids", UUID[].class);
+    static final Field<UUID[]> MEMBER_IDS = DSL.param("member_ids", UUID[].class);
     static final Field<Instant> NOW = DSL.param("now", Instant.class);
     static final Field<Instant> FROM = DSL.param("from", Instant.class);
     static final Field<Instant> TO = DSL.param("to", Instant.class);
@@ -54,6 +55,9 @@ final class BookingQueries {
             .from(BOOKING)
             .where(BOOKING.MEMBER_ID.eq(parameter(BOOKING.MEMBER_ID)), BOOKING.STARTS_AT.eq(FROM))
             .orderBy(BOOKING.ID));
+    static final SqlTemplate OF_MEMBERS_AFTER = new SqlTemplate(SQL.select(BOOKING.fields())
+            .from(BOOKING)
+            .where(BOOKING.MEMBER_ID.eq(DSL.any(MEMBER_IDS)), BOOKING.ENDS_AT.gt(FROM)));
     static final SqlTemplate OVERDUE = overdue(DSL.noCondition());
     static final SqlTemplate OVERDUE_OF_RESOURCE = overdue(OF_RESOURCE);
     static final SqlTemplate TAKEN = taken(BOOKING.RESOURCE_ID

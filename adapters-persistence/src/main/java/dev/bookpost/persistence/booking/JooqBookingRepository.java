@@ -28,6 +28,7 @@ import dev.bookpost.persistence.jdbc.ResultRow;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import dev.bookpost.persistence.member.JooqMemberRepository;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -267,6 +268,15 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
         return BookingQueries.OF_MEMBER_AT.on(db)
                 .bind(BOOKING.MEMBER_ID, memberId)
                 .bind(BookingQueries.FROM, start)
+                .fetch(JooqBookingRepository::readBooking);
+    }
+
+    @Internal
+    @Override
+    public List<Booking> findEndingAfter(Collection<UUID> memberIds, Instant moment) {
+        return BookingQueries.OF_MEMBERS_AFTER.on(db)
+                .bind(BookingQueries.MEMBER_IDS, memberIds.toArray(UUID[]::new))
+                .bind(BookingQueries.FROM, moment)
                 .fetch(JooqBookingRepository::readBooking);
     }
 

@@ -126,14 +126,20 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
         return LOCK.on(db).bind(MEMBER.ID, id).fetchFirst(row -> toMember(row.into(new MemberRecord())));
     }
 
+    /** In Java's order of UUIDs, as when they are locked one by one. Unlike PostgreSQL's, it puts 8000… before 0000…. */
     @Override
     public List<Member> lockAll(Collection<UUID> ids) {
-        return db.selectFrom(MEMBER)
-                .where(MEMBER.ID.eq(any(ids.toArray(UUID[]::new))), MEMBER.NAME.ne(""))
-                .orderBy(MEMBER.ID)
+        UUID[] sorted = ids.stream().distinct().sorted().toArray(UUID[]::new);
+        return db.select(MEMBER.fields())
+                .from(MEMBER)
+                .join("unnest({0}) with ordinality as wanted (id, place)", DSL.val(sorted))
+                .on(MEMBER.ID.eq(field("wanted.id", UUID.class)))
+                .where(MEMBER.NAME.ne(""))
+                .orderBy(field("wanted.place"))
                 .forNoKeyUpdate()
+                .of(MEMBER)
                 .fetchSize(1_000)
-                .collect(Collectors.mapping(JooqMemberRepository::toMember, Collectors.toList()));
+                .collect(Collectors.mapping(row -> toMember(row.into(MEMBER)), Collectors.toList()));
     }
 
     @Override

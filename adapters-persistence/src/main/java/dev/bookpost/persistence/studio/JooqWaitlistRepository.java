@@ -1,6 +1,8 @@
 package dev.bookpost.persistence.studio;
 
+import static dev.bookpost.persistence.generated.tables.Booking.BOOKING;
 import static dev.bookpost.persistence.generated.tables.Resource.RESOURCE;
+import static dev.bookpost.persistence.generated.tables.SessionSuccessor.SESSION_SUCCESSOR;
 import static dev.bookpost.persistence.generated.tables.WaitlistEntry.WAITLIST_ENTRY;
 
 import dev.bookpost.domain.Faults;
@@ -8,23 +10,28 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.studio.internal.Freed;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import dev.bookpost.persistence.generated.tables.records.WaitlistEntryRecord;
+import dev.bookpost.persistence.jdbc.ResultRow;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.SelectConditionStep;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +42,18 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
     private static final Field<Integer> POSITION = position();
     private static final Field<Instant> FROM = DSL.param("from", Instant.class);
     private static final Field<Instant> TO = DSL.param("to", Instant.class);
+    private static final Field<UUID[]> RESOURCE_IDS = DSL.param("resource_ids", UUID[].class);
+    private static final Field<UUID[]> BOOKING_IDS = DSL.param("booking_ids", UUID[].class);
+    private static final Field<String> STARTS = DSL.param("starts", String.class);
+    private static final Field<String> ENDS = DSL.param("ends", String.class);
+    private static final Field<Instant> FREE_AGAIN_AT =
+            DSL.field("{0} + {1} * interval '1 minute'", Instant.class, WAITLIST_ENTRY.ENDS_AT, RESOURCE.BREAK_MINUTES);
+    private static final Condition IS_SHARED = RESOURCE.TEACHER.ne("").or(RESOURCE.ROOM.ne(""));
+
     private static final SqlTemplate OVERLAPPING_OF_RESOURCE =
             overlapping(WAITLIST_ENTRY.RESOURCE_ID.eq(SqlTemplate.parameter(WAITLIST_ENTRY.RESOURCE_ID)));
-    private static final SqlTemplate OVERLAPPING_OF_SHARED =
-            overlapping(RESOURCE.TEACHER.ne("").or(RESOURCE.ROOM.ne("")));
+    private static final SqlTemplate OVERLAPPING_OF_SHARED = overlapping(IS_SHARED);
+    private static final SqlTemplate WAITING_FOR_FREED = waitingForFreed();
 
     @Override
     public WaitlistEntry add(UUID resourceId, UUID memberId, Slot slot, String note) {
@@ -66,21 +81,77 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
                 .bind(WAITLIST_ENTRY.RESOURCE_ID, resource.id())
                 .bind(FROM, period.start())
                 .bind(TO, period.end())
-                .fetch(row -> toEntry(row.into(new WaitlistEntryRecord()), row.get(POSITION)));
+                .fetch(JooqWaitlistRepository::readEntry);
     }
 
     /** The subqueries hide the period from the planner, which would otherwise plan each call again. */
     private static SqlTemplate overlapping(Condition resources) {
-        Field<Instant> freeAgainAt = DSL.field(
-                "{0} + {1} * interval '1 minute'", Instant.class, WAITLIST_ENTRY.ENDS_AT, RESOURCE.BREAK_MINUTES);
+        return withResource(resources, WAITLIST_ENTRY.STARTS_AT.lt(DSL.select(TO)), FREE_AGAIN_AT.gt(DSL.select(FROM)));
+    }
+
+    @Override
+    public List<WaitlistEntry> waitingFor(Freed freed, Collection<UUID> resourceIds) {
+        return WAITING_FOR_FREED
+                .on(db)
+                .bind(RESOURCE_IDS, resourceIds.toArray(UUID[]::new))
+                .bind(BOOKING_IDS, freed.bookingIds().toArray(UUID[]::new))
+                .bind(STARTS, seconds(freed.periods(), Slot::start))
+                .bind(ENDS, seconds(freed.periods(), Slot::end))
+                .fetch(JooqWaitlistRepository::readEntry);
+    }
+
+    private static String seconds(List<Slot> periods, Function<Slot, Instant> moment) {
+        return periods.stream()
+                .map(period -> Long.toString(moment.apply(period).getEpochSecond()))
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    /** A booking at a class's old time also frees the seat that is held for it in the new session. */
+    private static SqlTemplate waitingForFreed() {
+        Condition isFreed = BOOKING.ID.eq(DSL.any(BOOKING_IDS));
+        Table<?> times = DSL.select(BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT)
+                .from(BOOKING)
+                .where(isFreed)
+                .unionAll(DSL.select(
+                                SESSION_SUCCESSOR.NEW_START,
+                                DSL.field("{0} + interval '1 second'", Instant.class, SESSION_SUCCESSOR.NEW_START))
+                        .from(BOOKING)
+                        .join(SESSION_SUCCESSOR)
+                        .on(SESSION_SUCCESSOR.RESOURCE_ID.eq(BOOKING.RESOURCE_ID))
+                        .where(isFreed, SESSION_SUCCESSOR.OLD_START.eq(BOOKING.STARTS_AT)))
+                .unionAll(DSL.select(
+                        DSL.field("to_timestamp(unnest(cast({0} as bigint[])))", Instant.class, STARTS),
+                        DSL.field("to_timestamp(unnest(cast({0} as bigint[])))", Instant.class, ENDS)))
+                .asTable("freed", "since", "until");
+        Condition isGiven = RESOURCE.ID.eq(DSL.any(RESOURCE_IDS));
+        Condition anyIsShared = DSL.exists(DSL.selectOne().from(RESOURCE).where(isGiven, IS_SHARED));
+        return withResource(
+                isGiven.or(IS_SHARED.and(anyIsShared)),
+                DSL.exists(DSL.selectOne()
+                        .from(times)
+                        .where(
+                                WAITLIST_ENTRY.STARTS_AT.lt(DSL.field(DSL.name("freed", "until"), Instant.class)),
+                                FREE_AGAIN_AT.gt(DSL.field(DSL.name("freed", "since"), Instant.class)))));
+    }
+
+    private static SqlTemplate withResource(Condition... conditions) {
         return new SqlTemplate(SqlTemplate.SQL
                 .select(WAITLIST_ENTRY.fields())
                 .select(POSITION)
                 .from(WAITLIST_ENTRY)
                 .join(RESOURCE)
                 .on(RESOURCE.ID.eq(WAITLIST_ENTRY.RESOURCE_ID))
-                .where(resources, WAITLIST_ENTRY.STARTS_AT.lt(DSL.select(TO)), freeAgainAt.gt(DSL.select(FROM)))
+                .where(conditions)
                 .orderBy(WAITLIST_ENTRY.SEQ));
+    }
+
+    private static WaitlistEntry readEntry(ResultRow row) {
+        return toEntry(row.into(new WaitlistEntryRecord()), row.get(POSITION));
+    }
+
+    @Override
+    public List<WaitlistEntry> findAll(Set<UUID> ids) {
+        return fetch(WAITLIST_ENTRY.ID.eq(DSL.any(ids.toArray(UUID[]::new))));
     }
 
     @Override

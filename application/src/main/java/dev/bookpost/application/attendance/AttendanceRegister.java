@@ -14,8 +14,8 @@ import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.studio.internal.Freed;
 import java.time.Clock;
-import java.util.List;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
@@ -67,10 +67,10 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
     private <R> R change(
             Member actor, UUID id, Projection<R> result, BiFunction<BookingLocks, Booking, Booking> change) {
         Access.toRunDesk(actor);
-        return transactions.callAsWriter(tx -> {
-            Booking found = Bookings.visible(tx, actor, id);
-            BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
-            return result.of(locks::view, change.apply(locks, locks.lock(found)));
-        });
+        return lifecycle.changeInPlace(
+                transactions,
+                tx -> Bookings.visible(tx, actor, id),
+                (tx, found) -> Freed.NOTHING,
+                (locks, booking) -> result.of(locks::view, change.apply(locks, booking)));
     }
 }

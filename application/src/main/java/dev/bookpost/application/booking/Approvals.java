@@ -22,11 +22,14 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.studio.internal.Freed;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Which bookings are confirmed at once, and what becomes of those that are not: their time is held for a while.
@@ -171,10 +174,10 @@ public record Approvals(
 
     private <R> R decide(Member operator, UUID id, Integer seen, BookingState wanted, Projection<R> result) {
         Access.toRunDesk(operator);
-        return transactions.callAsWriter(tx -> {
-            Booking found = tx.bookings().find(id).orElseThrow(Refusal::notFound);
-            BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
-            Booking booking = locks.lock(found);
+        Function<Transaction, Booking> find = tx -> tx.bookings().find(id).orElseThrow(Refusal::notFound);
+        BiFunction<Transaction, Booking, Freed> frees =
+                (tx, found) -> wanted.isLive() ? Freed.NOTHING : Freed.seriesOf(tx, found, clock.instant());
+        return lifecycle.changeInPlace(transactions, find, frees, (locks, booking) -> {
             if (booking.state().status() == wanted.status()) {
                 return result.of(locks::view, booking);
             }

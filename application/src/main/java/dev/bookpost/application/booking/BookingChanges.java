@@ -7,6 +7,7 @@ import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
@@ -18,12 +19,14 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.Freed;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -42,20 +45,20 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             Projection<R> result) {
         Access.toBook(actor, actor.id());
         String cleanReason = Bookings.cleanReason(reason);
-        return transactions.callAsWriter(tx -> {
-            Booking found = Bookings.visible(tx, actor, id);
-            BookingLocks locks = lifecycle().lockFor(tx, List.of(found));
-            Access.refuseIfRevoked(tx, actor);
-            Booking booking = lock(locks, found, seen);
-            if (booking.state().status() == Status.CANCELLED) {
-                return result.of(locks::view, booking);
-            }
-            refuseUnlessAhead(actor, booking);
-            Cancellation cancellation =
-                    Cancellation.by(locks.facts(), actor, booking, memberAsked, excuse, cleanReason, clock.instant());
-            Booking prepared = cancellation.prepare(booking, locks.resource(booking.resourceId()));
-            return result.of(locks::view, lifecycle().changeStatus(locks, prepared, cancellation.state()));
-        });
+        Function<Transaction, Booking> find = tx -> Bookings.visible(tx, actor, id);
+        return lifecycle()
+                .changeInPlace(transactions, find, (tx, found) -> Freed.seatsOf(List.of(found)), (locks, booking) -> {
+                    Access.refuseIfRevoked(locks.tx(), actor);
+                    checkRevision(booking, seen);
+                    if (booking.state().status() == Status.CANCELLED) {
+                        return result.of(locks::view, booking);
+                    }
+                    refuseUnlessAhead(actor, booking);
+                    Cancellation cancellation = Cancellation.by(
+                            locks.facts(), actor, booking, memberAsked, excuse, cleanReason, clock.instant());
+                    Booking prepared = cancellation.prepare(booking, locks.resource(booking.resourceId()));
+                    return result.of(locks::view, lifecycle().changeStatus(locks, prepared, cancellation.state()));
+                });
     }
 
     /** It does not queue with the writers, so staff can cancel a class during a rush. */
@@ -85,12 +88,14 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             Projection<R> result) {
         Access.toBook(actor, actor.id());
         TimeChecks.checkOverride(actor, window);
-        return checks().takeTime(slot, tx -> {
+        Function<Transaction, R> move = tx -> {
             Booking found = Bookings.visible(tx, actor, id);
-            BookingLocks locks = lifecycle().lockToChange(tx, found.resourceId(), List.of(found.memberId()));
+            BookingLocks locks = lifecycle()
+                    .lockToChange(tx, found.resourceId(), List.of(found.memberId()), Freed.seatsOf(List.of(found)));
             Access.refuseIfRevoked(tx, actor);
             Resource resource = TimeChecks.asOffered(locks.resource(found.resourceId()), actor, window);
-            Booking booking = lock(locks, found, seen);
+            Booking booking = locks.lock(found);
+            checkRevision(booking, seen);
             refuseUnlessAhead(actor, booking);
             if (booking.slot().equals(slot)) {
                 return result.of(locks::view, booking);
@@ -117,9 +122,10 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             }
             int unit = checks().unitFor(locks, actor, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
-            BookingEvent move = new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved));
-            return result.of(locks::view, lifecycle().apply(locks, move));
-        });
+            BookingEvent event = new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved));
+            return result.of(locks::view, lifecycle().apply(locks, event));
+        };
+        return checks().takeTime(slot, () -> transactions.callAsWriter(move));
     }
 
     private Booking recordMover(BookingLocks locks, Member actor, Booking before, Booking moved) {
@@ -144,12 +150,10 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
                 late ? moved.details().asMovedLate() : moved.details().withoutLateMove());
     }
 
-    private static Booking lock(BookingLocks locks, Booking found, @Nullable Integer seen) {
-        Booking booking = locks.lock(found);
+    private static void checkRevision(Booking booking, @Nullable Integer seen) {
         if (seen != null && seen != booking.revision()) {
             throw new Refusal(Code.PRECONDITION_FAILED);
         }
-        return booking;
     }
 
     private void refuseUnlessAhead(Member actor, Booking booking) {

@@ -4,6 +4,7 @@ import dev.bookpost.application.booking.internal.Eligibility;
 import dev.bookpost.application.booking.internal.SeriesEmails;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingRepository;
@@ -19,17 +20,22 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.Freed;
+import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,9 +49,6 @@ public final class BookingLifecycle {
 
     /** Higher than any capacity. The exclusion constraint is checked row by row, so units are swapped in two steps. */
     private static final int TEMPORARY_UNIT_OFFSET = 1_000_000;
-
-    /** A longer booking takes the wide lock instead of one lock for each hour. */
-    private static final Duration LONGEST_WITH_HOUR_LOCKS = Duration.ofHours(12);
 
     private final List<BookingListener> listeners;
     private final Clock clock;
@@ -69,7 +72,10 @@ public final class BookingLifecycle {
         return new BookingLifecycle(listeners, clock, false, hourLocks);
     }
 
-    /** Lets new bookings lock only their own resource and hours. No listener may then expect other resources to be locked. */
+    /**
+     * Lets a change lock only its own resource and hours, and the people who wait for the time that it frees. No listener may then expect
+     * anything else to be locked.
+     */
     @Internal
     public BookingLifecycle withHourLocks() {
         return new BookingLifecycle(listeners, clock, scheduledJobs, true);
@@ -79,83 +85,115 @@ public final class BookingLifecycle {
         return scheduledJobs;
     }
 
+    boolean hasHourLocks() {
+        return hourLocks;
+    }
+
     /** Returns the queue in which new bookings wait before they open a transaction. */
     BookingQueue queue() {
         return queue;
     }
 
-    /** Locks the resources and members of existing bookings. */
+    /**
+     * Finds a booking and changes it in a transaction of its own, under hour locks if they are enough. Both steps can run twice.
+     *
+     * @param frees returns the times that the change can free
+     * @param change is given the locked booking
+     */
+    @Internal
+    public <R> R changeInPlace(
+            Transactions transactions,
+            Function<Transaction, Booking> find,
+            BiFunction<Transaction, Booking, Freed> frees,
+            BiFunction<BookingLocks, Booking, R> change) {
+        return new NarrowChanges(transactions, this).change(find, frees, change);
+    }
+
+    /** Runs a member's request for a time in a transaction of its own, under hour locks if they are enough. It can run twice. */
+    @Internal
+    public <R> R requestTime(
+            Transactions transactions, UUID resourceId, Slot slot, UUID memberId, Function<BookingLocks, R> work) {
+        return new NarrowChanges(transactions, this).request(resourceId, slot, tx -> List.of(memberId), work);
+    }
+
+    /** Locks the resources and members of existing bookings, in order to change or end them. */
     public BookingLocks lockFor(Transaction tx, Collection<Booking> bookings) {
+        return lockFor(tx, bookings, Freed.seatsOf(bookings));
+    }
+
+    /** Like {@link #lockFor(Transaction, Collection)}, for a change that frees other times than those of the bookings. */
+    @Internal
+    public BookingLocks lockFor(Transaction tx, Collection<Booking> bookings, Freed freed) {
         BookingLocks locks = new BookingLocks(tx, this);
         locks.lockResources(bookings.stream().map(Booking::resourceId));
-        lockWithWaiting(locks, bookings.stream().map(Booking::memberId));
+        lockWithWaiting(locks, bookings.stream().map(Booking::memberId), freed);
         return locks;
     }
 
     /** Locks a resource and members in order to take a seat, and frees the seats whose hold has expired. */
     public BookingLocks lockToBook(Transaction tx, UUID resourceId, List<UUID> memberIds) {
-        return lock(tx, resourceId, memberIds, false);
-    }
-    /**
-     * Like {@link #lockToBook}, but lets other resources be booked in other hours meanwhile.
-     *
-     * @throws WideLockNeeded if the resource has an expired hold, whose teacher or room can go to any waitlist
-     */
-    BookingLocks lockToBookAt(Transaction tx, UUID resourceId, Slot slot, List<UUID> memberIds) {
-        if (!hourLocks || slot.length().compareTo(LONGEST_WITH_HOUR_LOCKS) > 0) {
-            return lockToBook(tx, resourceId, memberIds);
-        }
-        BookingLocks locks = new BookingLocks(tx, this);
-        locks.lockResourceDuring(resourceId, slot);
-        if (!tx.bookings().findOverdue(resourceId, clock.instant(), 1).isEmpty()) {
-            throw new WideLockNeeded();
-        }
-        locks.lockMembers(memberIds.stream());
-        return locks;
+        return lockToChange(tx, resourceId, memberIds, Freed.NOTHING);
     }
 
-    /** Like {@link #lockToBook}, for a change that can also free a seat. */
+    /** Like {@link #lockToBook}, for a change that can also free a seat at any time. */
     public BookingLocks lockToChange(Transaction tx, UUID resourceId, List<UUID> memberIds) {
-        return lock(tx, resourceId, memberIds, true);
+        return lockToChange(tx, resourceId, memberIds, Freed.ANY_TIME);
     }
 
-    private BookingLocks lock(Transaction tx, UUID resourceId, List<UUID> memberIds, boolean freesSeats) {
+    /** Like {@link #lockToBook}, for a change that can also free these times. */
+    @Internal
+    public BookingLocks lockToChange(Transaction tx, UUID resourceId, List<UUID> memberIds, Freed freed) {
         BookingLocks locks = new BookingLocks(tx, this);
         locks.lockResources(Stream.of(resourceId));
         List<Booking> overdue = tx.bookings().findOverdue(resourceId, clock.instant(), MAX_EXPIRED_AT_ONCE);
         Stream<UUID> members =
                 Stream.concat(memberIds.stream(), overdue.stream().map(Booking::memberId));
-        if (freesSeats || !overdue.isEmpty()) {
-            lockWithWaiting(locks, members);
-        } else {
+        if (freed.equals(Freed.NOTHING) && overdue.isEmpty()) {
             locks.lockMembers(members);
+        } else {
+            lockWithWaiting(locks, members, freed.andSeatsOf(overdue));
         }
         expire(locks, overdue);
         return locks;
     }
+
     /** Locks the given members together with those who might get a seat that this transaction frees. */
-    private void lockWithWaiting(BookingLocks locks, Stream<UUID> memberIds) {
-        Stream<UUID> waiting = locks.resourceIds().isEmpty()
-                ? Stream.empty()
-                : listeners.stream()
-                        .flatMap(listener -> listener.membersToLock(locks.tx(), locks.resourceIds()).stream());
-        locks.lockMembers(Stream.concat(memberIds, waiting));
+    void lockWithWaiting(BookingLocks locks, Stream<UUID> memberIds, Freed freed) {
+        List<UUID> given = memberIds.toList();
+        Stream<UUID> waiting = locks.resourceIds().isEmpty() ? Stream.empty() : waitingMembers(locks, given, freed);
+        locks.lockMembers(Stream.concat(given.stream(), waiting));
+    }
+
+    private Stream<UUID> waitingMembers(BookingLocks locks, List<UUID> memberIds, Freed freed) {
+        if (!hourLocks || freed.anyTime()) {
+            locks.coverAllEntries();
+            return listeners.stream()
+                    .flatMap(listener -> listener.membersToLock(locks.tx(), locks.resourceIds()).stream());
+        }
+        if (freed.equals(Freed.NOTHING)) {
+            return Stream.empty();
+        }
+        List<WaitlistEntry> entries = listeners.stream()
+                .flatMap(listener -> listener.entriesToLock(locks, memberIds, freed).stream())
+                .toList();
+        locks.cover(entries);
+        return entries.stream().map(WaitlistEntry::memberId);
     }
 
     /** Locks a member and the resources of their upcoming bookings. Call it before any other lock on the member. */
     public BookingLocks lockMember(Transaction tx, UUID memberId) {
         BookingLocks locks = new BookingLocks(tx, this);
-        locks.lockResources(bookedResources(tx, memberId));
-        lockWithWaiting(locks, Stream.of(memberId));
+        lockUpcoming(locks, memberId);
         // The member may have booked another resource while we waited. That rare lock is out of order; if it
         // deadlocks, the transaction is retried.
-        locks.lockResources(bookedResources(tx, memberId));
-        lockWithWaiting(locks, Stream.empty());
+        lockUpcoming(locks, memberId);
         return locks;
     }
 
-    private Stream<UUID> bookedResources(Transaction tx, UUID memberId) {
-        return tx.bookings().findAhead(memberId, clock.instant()).stream().map(Booking::resourceId);
+    private void lockUpcoming(BookingLocks locks, UUID memberId) {
+        List<Booking> upcoming = locks.tx().bookings().findAhead(memberId, clock.instant());
+        locks.lockResources(upcoming.stream().map(Booking::resourceId));
+        lockWithWaiting(locks, Stream.of(memberId), Freed.seatsOf(upcoming));
     }
 
     /** Returns a unit that is free for the slot, reassigning other bookings if needed, or nothing if it is full. */
@@ -247,20 +285,25 @@ public final class BookingLifecycle {
                 .findFirst();
     }
 
-    /** Like {@link Seats#objectionToMember}, for several times that a member wants without the help of staff. */
+    /** Like {@link Seats#objectionToMember}, for the upcoming times that several members want without the help of staff. */
     @Internal
-    public Eligibility eligibilityOf(Transaction tx, UUID memberId) {
-        List<Booking> ahead = tx.bookings().findAhead(memberId, now());
+    public Eligibility eligibilityOf(Transaction tx, Set<UUID> memberIds) {
+        Instant now = now();
+        Map<UUID, List<Booking>> ahead = tx.bookings().findEndingAfter(memberIds, now).stream()
+                .filter(booking -> booking.state().isLive())
+                .collect(Collectors.groupingBy(Booking::memberId));
         List<Eligibility> rules = listeners.stream()
-                .map(listener -> listener.eligibilityOf(tx, memberId))
+                .map(listener -> listener.eligibilityOf(tx, memberIds, now))
                 .toList();
-        return (resource, slot) -> Seats.objectionFromUpcoming(ahead, Role.MEMBER, resource, slot)
+        return (memberId, resource, slot) -> Seats.objectionFromUpcoming(
+                        ahead.getOrDefault(memberId, List.of()), Role.MEMBER, resource, slot)
                 .or(() -> rules.stream()
-                        .flatMap(rule -> rule.objectionTo(resource, slot).stream())
+                        .flatMap(rule -> rule.objectionTo(memberId, resource, slot).stream())
                         .findFirst());
     }
 
-    Instant now() {
+    @Internal
+    public Instant now() {
         return clock.instant();
     }
 
@@ -307,7 +350,10 @@ public final class BookingLifecycle {
                     .withMembers(new Filter(null, id, null, period.start(), period.end()))
                     .keySet());
         }
-        lockWithWaiting(locks, affected.stream().map(Booking::memberId));
+        lockWithWaiting(
+                locks,
+                affected.stream().map(Booking::memberId),
+                Freed.during(List.of(period)).andSeatsOf(affected));
         for (UUID id : resourceIds) {
             listeners.forEach(listener -> listener.beforeClosing(id, period, locks));
         }

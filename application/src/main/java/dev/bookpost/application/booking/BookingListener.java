@@ -8,6 +8,9 @@ import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.studio.internal.Freed;
+import dev.bookpost.domain.waitlist.WaitlistEntry;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,14 +31,26 @@ public interface BookingListener {
     default Optional<Refusal.Code> objectionTo(Transaction tx, UUID memberId, Resource resource, Slot slot) {
         return Optional.empty();
     }
-    /** Like {@link #objectionTo}, for several times of one member. */
+    /** Like {@link #objectionTo}, for several members, and times that end after a moment. */
     @Internal
-    default Eligibility eligibilityOf(Transaction tx, UUID memberId) {
-        return (resource, slot) -> objectionTo(tx, memberId, resource, slot);
+    default Eligibility eligibilityOf(Transaction tx, Set<UUID> memberIds, Instant from) {
+        return (memberId, resource, slot) -> objectionTo(tx, memberId, resource, slot);
     }
 
     /** Returns the members who must also be locked before seats of these resources are freed. */
     default List<UUID> membersToLock(Transaction tx, Set<UUID> resourceIds) {
+        return List.of();
+    }
+
+    /**
+     * Returns the waitlist entries that could get a freed time. A lifecycle {@linkplain BookingLifecycle#withHourLocks with hour
+     * locks} calls this instead of {@link #membersToLock}, if it knows the times.
+     *
+     * @param memberIds whose bookings are changed
+     * @throws WideLockNeeded if the locks do not cover one of them
+     */
+    @Internal
+    default List<WaitlistEntry> entriesToLock(BookingLocks locks, List<UUID> memberIds, Freed freed) {
         return List.of();
     }
     /** Is called when a period is closed, before its bookings are cancelled. */

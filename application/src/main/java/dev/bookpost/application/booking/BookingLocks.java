@@ -14,6 +14,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The resources and members that a transaction has locked in order to change bookings. Locks are taken in one order:
@@ -39,6 +41,10 @@ public final class BookingLocks {
     private final Set<UUID> summarized = new HashSet<>();
     private final Set<UUID> retaken = new HashSet<>();
     private final Set<UUID> heldForAddress = new HashSet<>();
+    private final Set<UUID> entryIds = new HashSet<>();
+    private final Set<UUID> admitted = new HashSet<>();
+    private boolean coversAllEntries;
+    private @Nullable Slot onlyDuring;
     private String closingReason = "";
 
     BookingLocks(Transaction tx, BookingLifecycle lifecycle) {
@@ -62,10 +68,64 @@ public final class BookingLocks {
         if (!resources.containsKey(id)) {
             throw Refusal.notFound();
         }
+        if (resource(id).requirements().isShared()) {
+            onlyDuring = resource(id).rules().withBreak(slot);
+        }
+    }
+
+    /** Returns the period for which teachers and rooms are locked, if these are hour locks. */
+    @Internal
+    public Optional<Slot> onlyDuring() {
+        return Optional.ofNullable(onlyDuring);
     }
 
     void lockMembers(Stream<UUID> ids) {
-        ids.sorted().forEachOrdered(id -> members.computeIfAbsent(id, tx.members()::lock));
+        List<UUID> missing =
+                ids.filter(id -> !members.containsKey(id)).distinct().toList();
+        if (missing.size() > 1) {
+            tx.members().lockAll(missing).forEach(member -> members.put(member.id(), Optional.of(member)));
+            missing.forEach(id -> members.putIfAbsent(id, Optional.empty()));
+        } else {
+            missing.forEach(id -> members.put(id, tx.members().lock(id)));
+        }
+    }
+
+    /** Notes that the members of these entries are being locked. */
+    void cover(List<WaitlistEntry> entries) {
+        entries.forEach(entry -> entryIds.add(entry.id()));
+    }
+
+    /** Notes that everyone who waits for a locked resource is being locked. */
+    void coverAllEntries() {
+        coversAllEntries = true;
+    }
+
+    /** Reads the waitlist entries that may be promoted or ended under these locks, in order of joining. */
+    @Internal
+    public List<WaitlistEntry> coveredEntries() {
+        if (coversAllEntries) {
+            return StudioRepositories.of(tx).waitlists().ofResources(resourceIds());
+        }
+        return entryIds.isEmpty()
+                ? List.of()
+                : StudioRepositories.of(tx).waitlists().findAll(entryIds);
+    }
+
+    /** Notes that the member's next booking was found to overtake nobody, and that its waitlist entry has been removed. */
+    @Internal
+    public void admit(UUID memberId) {
+        admitted.add(memberId);
+    }
+
+    /** Whether the member was {@linkplain #admit admitted}. Each admission counts once. */
+    @Internal
+    public boolean useAdmission(UUID memberId) {
+        return admitted.remove(memberId);
+    }
+
+    @Internal
+    public BookingLifecycle lifecycle() {
+        return lifecycle;
     }
 
     /** Locks a booking and returns its current state. */

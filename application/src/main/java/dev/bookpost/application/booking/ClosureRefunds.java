@@ -10,6 +10,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.Freed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
             }
         }));
         if (!found.isEmpty()) {
-            BookingLocks locks = lifecycle.lockFor(tx, found);
+            BookingLocks locks = lifecycle.lockFor(tx, found, Freed.NOTHING);
             excuse(locks, found.stream().map(locks::lock).toList());
         }
     }

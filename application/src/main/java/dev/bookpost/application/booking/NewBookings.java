@@ -93,19 +93,12 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
         });
     }
 
-    /** Runs the work in a transaction that locks only the booking's hours, or in a second one if it needs the wide lock. */
     private BookingResult withLocks(UUID callerId, Wish wish, UUID id, Function<BookingLocks, BookingResult> work) {
-        try {
-            return checks().takeTime(wish.slot(), tx -> {
-                List<UUID> memberIds = lockKey(tx, callerId, wish, id);
-                return work.apply(lifecycle().lockToBookAt(tx, wish.resourceId(), wish.slot(), memberIds));
-            });
-        } catch (WideLockNeeded restart) {
-            return checks().takeTime(wish.slot(), tx -> {
-                List<UUID> memberIds = lockKey(tx, callerId, wish, id);
-                return work.apply(lifecycle().lockToBook(tx, wish.resourceId(), memberIds));
-            });
-        }
+        NarrowChanges changes = new NarrowChanges(transactions, lifecycle());
+        return checks().takeTime(
+                        wish.slot(),
+                        () -> changes.request(
+                                wish.resourceId(), wish.slot(), tx -> lockKey(tx, callerId, wish, id), work));
     }
 
     /** Locks the request's key, and returns the members to lock. In a store that cannot lock a key, they include its owner. */

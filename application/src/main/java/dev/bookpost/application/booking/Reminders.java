@@ -51,11 +51,8 @@ public record Reminders(Clock clock) implements BookingListener {
     /** Rewrites the reminders of the matching bookings in this transaction. */
     public void remindAgain(Transaction tx, Filter filter) {
         Set<Booking> bookings = tx.bookings().withMembers(filter).keySet();
-        Map<UUID, Member> members = bookings.stream()
-                .map(Booking::memberId)
-                .distinct()
-                .sorted()
-                .flatMap(id -> tx.members().lock(id).stream())
+        Map<UUID, Member> members = tx.members()
+                .lockAll(bookings.stream().map(Booking::memberId).collect(Collectors.toSet())).stream()
                 .collect(Collectors.toMap(Member::id, member -> member));
         bookings.stream()
                 .filter(booking -> members.containsKey(booking.memberId()))

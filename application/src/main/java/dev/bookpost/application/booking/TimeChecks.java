@@ -4,7 +4,6 @@ import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
-import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingWindow;
@@ -15,16 +14,16 @@ import java.time.Clock;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks that the time for a new or moved booking can be taken, and offers other times if it cannot. */
 @NullMarked
 record TimeChecks(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
 
-    <T> T takeTime(Slot slot, Function<Transaction, T> work) {
+    <T> T takeTime(Slot slot, Supplier<T> transaction) {
         try {
-            return transactions.callAsWriter(work);
+            return transaction.get();
         } catch (TimeUnavailable unavailable) {
             throw unavailable.withAlternatives(transactions, slot, clock.instant());
         }

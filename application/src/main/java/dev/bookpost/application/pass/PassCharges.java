@@ -18,7 +18,9 @@ import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -98,16 +100,16 @@ public record PassCharges() implements BookingListener {
 
     @Override
     public Optional<Code> objectionTo(Transaction tx, UUID memberId, Resource resource, Slot slot) {
-        return eligibilityOf(tx, memberId).objectionTo(resource, slot);
+        return eligibilityOf(tx, Set.of(memberId), slot.start()).objectionTo(memberId, resource, slot);
     }
 
     @Internal
     @Override
-    public Eligibility eligibilityOf(Transaction tx, UUID memberId) {
-        MemberPasses passes = new MemberPasses(tx, memberId);
-        return (resource, slot) -> {
+    public Eligibility eligibilityOf(Transaction tx, Set<UUID> memberIds, Instant from) {
+        MemberPasses passes = new MemberPasses(tx, memberIds, from);
+        return (memberId, resource, slot) -> {
             boolean missing = resource.requirements().pass()
-                    && passes.usableFor(resource, slot).isEmpty();
+                    && passes.usableFor(memberId, resource, slot).isEmpty();
             return missing ? Optional.of(Code.PASS_REQUIRED) : Optional.empty();
         };
     }

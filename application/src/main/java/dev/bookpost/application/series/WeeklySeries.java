@@ -31,6 +31,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.Freed;
 import java.time.Clock;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -164,7 +165,8 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         String reason = Bookings.cleanReason(typedReason);
         return transactions.callAsWriter(tx -> {
             Booking found = Bookings.visible(tx, actor, bookingId);
-            BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
+            BookingLocks locks =
+                    approvals.lifecycle().lockFor(tx, List.of(found), Freed.seriesOf(tx, found, clock.instant()));
             Access.refuseIfRevoked(tx, actor);
             Resource resource = locks.resource(found.resourceId());
             Cancellation cancellation =

@@ -27,6 +27,7 @@ import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.Freed;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.time.Clock;
@@ -190,7 +191,8 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
             List<UUID> memberIds = lockResourceAndList(tx, resourceId, slot).stream()
                     .map(Booking::memberId)
                     .toList();
-            BookingLocks locks = lifecycle.lockToChange(tx, resourceId, memberIds);
+            Slot period = tx.resources().get(resourceId).rules().withBreak(slot);
+            BookingLocks locks = lifecycle.lockToChange(tx, resourceId, memberIds, Freed.during(List.of(period)));
             Resource resource = locks.resource(resourceId);
             String regular = resource.requirements().teacher();
             new Faults()

@@ -12,7 +12,6 @@ import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Overlaps;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
@@ -20,9 +19,8 @@ import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +38,11 @@ public record WaitlistPriority() implements BookingListener {
         Booking booking = event.booking();
         boolean takesSeat = event instanceof BookingEvent.Created
                 || (event instanceof BookingEvent.Moved moved && extendsBeyondOldSlot(moved));
-        if (takesSeat) {
+        if (takesSeat && !locks.useAdmission(booking.memberId())) {
             WantedSeat seat = new WantedSeat(
                     booking.id(), booking.memberId(), locks.resource(booking.resourceId()), booking.slot());
             List<Waiting> entries = overlapping(locks, seat);
-            if (isReserved(locks, seat, entries)) {
+            if (isReserved(locks, seat, entries, () -> locks.facts().occupancy(seat.resource(), seat.slot()))) {
                 throw Refusal.because(Code.SLOT_TAKEN, "fault.waitlist.reserved");
             }
             entries.stream()
@@ -63,32 +61,37 @@ public record WaitlistPriority() implements BookingListener {
 
     /** Like {@link Seats#objectionTo}, but a seat that is reserved for the waitlist counts as taken. */
     public static Optional<Code> objectionTo(BookingLocks locks, Seats.SeatRequest request) {
-        return locks.seats().objectionTo(request).or(() -> objectionIfReserved(locks, request));
+        return locks.seats()
+                .objectionTo(request)
+                .or(() -> objectionIfReserved(
+                        locks, request, () -> locks.seats().occupancy(request.resourceId(), request.slot())));
     }
 
     /** Like {@link #objectionTo(BookingLocks, Seats.SeatRequest)}, with an occupancy that the caller has read. */
     @Internal
     public static Optional<Code> objectionTo(BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy) {
-        return locks.seats().objectionTo(request, occupancy).or(() -> objectionIfReserved(locks, request));
+        return locks.seats()
+                .objectionTo(request, occupancy)
+                .or(() -> objectionIfReserved(locks, request, () -> occupancy));
     }
 
-    private static Optional<Code> objectionIfReserved(BookingLocks locks, Seats.SeatRequest request) {
+    static Optional<Code> objectionIfReserved(
+            BookingLocks locks, Seats.SeatRequest request, Supplier<Occupancy> occupancy) {
         WantedSeat seat =
                 new WantedSeat(null, request.memberId(), locks.resource(request.resourceId()), request.slot());
-        return isReserved(locks, seat, overlapping(locks, seat)) ? Optional.of(Code.SLOT_TAKEN) : Optional.empty();
-    }
-
-    /** An entry with its resource, which a new booking of another resource has not locked. */
-    private record Waiting(WaitlistEntry entry, Resource resource) {
-        Slot period() {
-            return resource.rules().withBreak(entry.slot());
-        }
+        return isReserved(locks, seat, overlapping(locks, seat), occupancy)
+                ? Optional.of(Code.SLOT_TAKEN)
+                : Optional.empty();
     }
 
     /** The seat that a member is about to take. */
     private record WantedSeat(@Nullable UUID bookingId, UUID memberId, Resource resource, Slot slot) {
         Slot period() {
             return resource.rules().withBreak(slot);
+        }
+
+        boolean isOfResource(Waiting waiting) {
+            return waiting.resource().id().equals(resource.id());
         }
 
         boolean fulfils(WaitlistEntry entry) {
@@ -99,18 +102,9 @@ public record WaitlistPriority() implements BookingListener {
     }
 
     private static List<Waiting> overlapping(BookingLocks locks, WantedSeat seat) {
-        Set<UUID> locked = locks.resourceIds();
         List<WaitlistEntry> entries = waitlist(locks)
                 .competingWith(seat.resource(), seat.period(), () -> competitorIds(locks, seat.resource()));
-        Function<UUID, Resource> unlocked = locks.tx()
-                .resources()
-                .lookupOf(entries.stream().map(WaitlistEntry::resourceId).filter(id -> !locked.contains(id)));
-        return entries.stream()
-                .map(entry -> new Waiting(
-                        entry,
-                        locked.contains(entry.resourceId())
-                                ? locks.resource(entry.resourceId())
-                                : unlocked.apply(entry.resourceId())))
+        return Waiting.of(locks, entries).stream()
                 .filter(waiting -> waiting.period().overlaps(seat.period()))
                 .toList();
     }
@@ -126,42 +120,38 @@ public record WaitlistPriority() implements BookingListener {
                 .toList();
     }
 
-    private static boolean isReserved(BookingLocks locks, WantedSeat seat, List<Waiting> entries) {
+    private static boolean isReserved(
+            BookingLocks locks, WantedSeat seat, List<Waiting> entries, Supplier<Occupancy> current) {
         List<Waiting> ahead = entries.stream()
                 .takeWhile(waiting -> !seat.fulfils(waiting.entry()))
                 .toList();
         if (ahead.isEmpty()) {
             return false;
         }
-        Occupancy occupancy =
-                locks.facts().occupancy(seat.resource(), seat.slot()).without(seat.bookingId());
+        Occupancy occupancy = current.get().without(seat.bookingId());
+        List<Waiting> rivals = ahead.stream()
+                .filter(waiting -> seat.isOfResource(waiting)
+                        || occupancy
+                                .shared()
+                                .compete(
+                                        seat.resource(),
+                                        waiting.resource(),
+                                        seat.period().intersection(waiting.period())))
+                .toList();
+        Prospects prospects = new Prospects(locks.facts(), locks.lifecycle(), rivals);
         List<Slot> taken = new ArrayList<>(
                 occupancy.taken().stream().map(Occupancy.Taken::during).toList());
-        for (Waiting waiting : ahead) {
-            Resource awaited = waiting.resource();
-            boolean sameResource = awaited.id().equals(seat.resource().id());
-            boolean competes = sameResource
-                    || occupancy
-                            .shared()
-                            .compete(seat.resource(), awaited, seat.period().intersection(waiting.period()));
-            if (competes && canBePromoted(locks, waiting)) {
-                taken.add(waiting.period());
-                if (!sameResource || new Overlaps(taken).peak(seat.period()) >= awaited.capacity()) {
+        for (Waiting rival : rivals) {
+            if (prospects.canTakeSeat(rival)) {
+                taken.add(rival.period());
+                if (!seat.isOfResource(rival)
+                        || new Overlaps(taken).peak(seat.period())
+                                >= seat.resource().capacity()) {
                     return true;
                 }
             }
         }
         return false;
-    }
-
-    /** This only reads, so the waiting member and resource do not have to be locked. */
-    private static boolean canBePromoted(BookingLocks locks, Waiting waiting) {
-        WaitlistEntry entry = waiting.entry();
-        Occupancy occupancy = locks.facts().occupancy(waiting.resource(), entry.slot());
-        Member member = locks.tx().members().get(entry.memberId());
-        return locks.seats()
-                .objectionTo(WaitlistPromotion.requestFor(entry, member), occupancy)
-                .isEmpty();
     }
 
     private static WaitlistRepository waitlist(BookingLocks locks) {

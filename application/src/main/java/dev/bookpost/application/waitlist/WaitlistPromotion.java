@@ -19,10 +19,12 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
+import dev.bookpost.domain.studio.internal.Freed;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
@@ -31,8 +33,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -44,12 +46,21 @@ import org.jspecify.annotations.NullMarked;
 public record WaitlistPromotion(Clock clock) implements BookingListener {
     private static final Duration OFFER_TIME = Duration.ofMinutes(30);
 
-    private record Seat(UUID resourceId, Slot slot) {}
-
     @Override
     public List<UUID> membersToLock(Transaction tx, Set<UUID> resourceIds) {
         return StudioRepositories.of(tx).waitlists().ofResources(resourceIds).stream()
                 .map(WaitlistEntry::memberId)
+                .toList();
+    }
+
+    @Internal
+    @Override
+    public List<WaitlistEntry> entriesToLock(BookingLocks locks, List<UUID> memberIds, Freed freed) {
+        Set<UUID> locked = locks.resourceIds();
+        List<WaitlistEntry> entries = waitlist(locks).waitingFor(freed, locked);
+        locks.onlyDuring().ifPresent(period -> new PromotionReach(locks, period).check(entries, memberIds));
+        return entries.stream()
+                .filter(entry -> locked.contains(entry.resourceId()))
                 .toList();
     }
 
@@ -92,45 +103,61 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
 
     @Override
     public void onAvailabilityChanged(BookingLocks locks) {
-        Set<Seat> full = new HashSet<>();
-        for (WaitlistEntry stored : waitlist(locks).ofResources(locks.resourceIds())) {
-            WaitlistEntry entry = WaitlistTimes.follow(locks.tx(), locks.resource(stored.resourceId()), stored);
-            Seat seat = new Seat(entry.resourceId(), entry.slot());
-            if (!entry.slot().start().isAfter(clock.instant()) || locks.isErased(entry.memberId())) {
-                waitlist(locks).remove(entry.id());
-            } else if (WaitlistTimes.isCalledOff(
-                    locks.tx(), locks.resource(entry.resourceId()), entry.slot(), clock.instant())) {
-                end(entry, locks);
-            } else if (!full.contains(seat)) {
-                Occupancy occupancy = locks.seats().occupancy(entry.resourceId(), entry.slot());
-                if (occupancy.isFree(entry.slot())) {
-                    promoteIfEligible(entry, occupancy, locks);
-                } else {
-                    full.add(seat);
-                }
+        List<Waiting> line = endOutdated(locks);
+        Prospects prospects = new Prospects(locks.facts(), locks.lifecycle(), line);
+        for (int i = 0; i < line.size(); i++) {
+            Waiting next = line.get(i);
+            if (prospects.canTakeSeat(next) && promote(next.entry(), prospects.occupancy(next), locks)) {
+                prospects = new Prospects(locks.facts(), locks.lifecycle(), line.subList(i + 1, line.size()));
             }
         }
     }
 
-    /** Staff who are waiting follow the same rules as members. */
-    static Seats.SeatRequest requestFor(WaitlistEntry entry, Member member) {
-        return new Seats.SeatRequest(
-                member.withRole(Role.MEMBER), member.id(), entry.resourceId(), entry.slot(), BookingWindow.ENFORCED);
+    /** Returns the entries that remain. Each gets the current length of its session, so that it keeps its claim to a seat. */
+    private List<Waiting> endOutdated(BookingLocks locks) {
+        List<WaitlistEntry> entries = locks.coveredEntries();
+        WaitlistTimes times = new WaitlistTimes(locks.tx(), entries, clock.instant());
+        List<Waiting> remaining = new ArrayList<>();
+        for (WaitlistEntry stored : entries) {
+            Waiting waiting = new Waiting(stored, locks.resource(stored.resourceId())).current();
+            if (!waiting.slot().start().isAfter(clock.instant()) || locks.isErased(stored.memberId())) {
+                waitlist(locks).remove(stored.id());
+            } else if (times.isCalledOff(waiting.resource(), waiting.slot())) {
+                end(waiting.entry(), locks);
+            } else {
+                if (!waiting.slot().equals(stored.slot())) {
+                    StudioRepositories.of(locks.tx())
+                            .schedules()
+                            .ifPresent(schedules -> schedules.resizeWaitlistEntry(
+                                    stored.id(), waiting.slot().end()));
+                }
+                remaining.add(waiting);
+            }
+        }
+        return remaining;
     }
 
-    /** {@link WaitlistPriority} removes the entry when the seat is taken. */
-    private void promoteIfEligible(WaitlistEntry entry, Occupancy occupancy, BookingLocks locks) {
+    /**
+     * Returns false if the seat belongs to someone further ahead whom these locks do not cover. That is checked only here: such a person
+     * can become eligible at any moment, and a later refusal would undo the change that freed the seat.
+     */
+    private boolean promote(WaitlistEntry entry, Occupancy occupancy, BookingLocks locks) {
         Seats seats = locks.seats();
         Member member = locks.member(entry.memberId());
-        Seats.SeatRequest request = requestFor(entry, member);
-        if (seats.objectionTo(request, occupancy).isPresent()) {
-            return;
+        // Staff who are waiting follow the same rules as members.
+        Seats.SeatRequest request = new Seats.SeatRequest(
+                member.withRole(Role.MEMBER), member.id(), entry.resourceId(), entry.slot(), BookingWindow.ENFORCED);
+        if (WaitlistPriority.objectionIfReserved(locks, request, () -> occupancy)
+                .isPresent()) {
+            return false;
         }
+        waitlist(locks).remove(entry.id());
+        locks.admit(member.id());
         Resource resource = locks.resource(entry.resourceId());
         Instant now = clock.instant();
         if (now.isBefore(resource.freeCancelUntil(entry.slot()))) {
             seats.takeFromWaitlist(request, occupancy, entry.note());
-            return;
+            return true;
         }
         Instant until =
                 Collections.min(List.of(now.plus(OFFER_TIME), entry.slot().start()));
@@ -139,6 +166,7 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
         if (member.hasEmail()) {
             locks.tx().outbox().add(offerEmail(offer, resource, member, until, locks.facts()));
         }
+        return true;
     }
 
     /** The text's one argument is the deadline, so the teacher is named beside the resource. */

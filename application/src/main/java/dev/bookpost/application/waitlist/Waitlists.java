@@ -7,6 +7,7 @@ import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Seats;
+import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Eligibility;
 import dev.bookpost.application.booking.internal.Projection;
@@ -28,6 +29,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.Freed;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
@@ -65,8 +67,9 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             throw new Refusal(Code.EMAIL_UNCONFIRMED);
         }
         String note = cleanNote(typedNote);
-        return transactions.callAsWriter(tx -> {
-            lockToJoin(tx, memberId, resourceId, slot);
+        return approvals.lifecycle().requestTime(transactions, resourceId, slot, memberId, locks -> {
+            Transaction tx = locks.tx();
+            refuseUnlessFull(locks, memberId, resourceId, slot);
             Access.refuseIfRevoked(tx, actor);
             WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
             WaitlistEntry entry = waitlist.add(resourceId, memberId, slot, note);
@@ -87,8 +90,9 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     public void joinOnceConfirmed(Member member, UUID resourceId, Slot slot, String typedNote) {
         Access.toBook(member, member.id());
         WaitlistRequest request = new WaitlistRequest(resourceId, slot, cleanNote(typedNote));
-        transactions.callAsWriter(tx -> {
-            lockToJoin(tx, member.id(), resourceId, slot);
+        approvals.lifecycle().requestTime(transactions, resourceId, slot, member.id(), locks -> {
+            Transaction tx = locks.tx();
+            refuseUnlessFull(locks, member.id(), resourceId, slot);
             Access.refuseIfRevoked(tx, member);
             StudioRepositories.of(tx)
                     .waitlistRequests()
@@ -102,9 +106,8 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         return Typed.lines(typed, MAX_NOTE).orElseThrow(() -> new Refusal(Map.of("note", "fault.note")));
     }
 
-    /** Locks the resource and member, and refuses unless a free seat is all that the member lacks. */
-    private void lockToJoin(Transaction tx, UUID memberId, UUID resourceId, Slot slot) {
-        BookingLocks locks = approvals.lifecycle().lockToBook(tx, resourceId, List.of(memberId));
+    /** Refuses unless a free seat is all that the member lacks. */
+    private static void refuseUnlessFull(BookingLocks locks, UUID memberId, UUID resourceId, Slot slot) {
         Member member = locks.member(memberId).withRole(Role.MEMBER);
         Occupancy occupancy = locks.seats().occupancy(resourceId, slot);
         Code objection = WaitlistPriority.objectionTo(
@@ -147,23 +150,23 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
 
     private <R> R accept(Member actor, UUID bookingId, Projection<R> result) {
         Access.toBook(actor, actor.id());
-        return transactions.callAsWriter(tx -> {
-            Booking found = Bookings.visible(tx, actor, bookingId);
-            BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
-            Access.refuseIfRevoked(tx, actor);
-            Booking booking = locks.lock(found);
-            if (booking.state().isLive() && !booking.details().offered()) {
-                return result.of(locks::view, booking);
-            }
-            if (!booking.state().isLive() || booking.isOverdue(clock.instant())) {
-                throw new Refusal(Code.WRONG_STATE);
-            }
-            if (locks.resource(booking.resourceId()).rules().isClosed(booking.slot())) {
-                throw new Refusal(Code.OUTSIDE_HOURS);
-            }
-            BookingState accepted = locks.seats().initialState(actor, booking.resourceId(), booking.slot());
-            return result.of(locks::view, locks.seats().changeStatus(booking, accepted));
-        });
+        Function<Transaction, Booking> find = tx -> Bookings.visible(tx, actor, bookingId);
+        return approvals
+                .lifecycle()
+                .changeInPlace(transactions, find, (tx, found) -> Freed.NOTHING, (locks, booking) -> {
+                    Access.refuseIfRevoked(locks.tx(), actor);
+                    if (booking.state().isLive() && !booking.details().offered()) {
+                        return result.of(locks::view, booking);
+                    }
+                    if (!booking.state().isLive() || booking.isOverdue(clock.instant())) {
+                        throw new Refusal(Code.WRONG_STATE);
+                    }
+                    if (locks.resource(booking.resourceId()).rules().isClosed(booking.slot())) {
+                        throw new Refusal(Code.OUTSIDE_HOURS);
+                    }
+                    BookingState accepted = locks.seats().initialState(actor, booking.resourceId(), booking.slot());
+                    return result.of(locks::view, locks.seats().changeStatus(booking, accepted));
+                });
     }
     /** Lists entries by start time and position. Members can list only their own. */
     public List<WaitingMember> list(Member reader, Filter filter) {
@@ -195,13 +198,17 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     /** Returns the {@link #obstacle} of each entry that has one, by the entry's id. */
     @Internal
     public Map<UUID, Code> obstacles(List<WaitingMember> waiting) {
+        if (waiting.isEmpty()) {
+            return Map.of();
+        }
+        Set<UUID> memberIds = waiting.stream().map(row -> row.member().id()).collect(Collectors.toSet());
         return transactions.call(tx -> {
-            Map<UUID, Eligibility> byMember = new HashMap<>();
+            Eligibility eligibility = approvals.lifecycle().eligibilityOf(tx, memberIds);
             Map<UUID, Code> obstacles = new HashMap<>();
             for (WaitingMember row : waiting) {
-                byMember.computeIfAbsent(
-                                row.member().id(), id -> approvals.lifecycle().eligibilityOf(tx, id))
-                        .objectionTo(row.resource(), row.entry().slot())
+                eligibility
+                        .objectionTo(
+                                row.member().id(), row.resource(), row.entry().slot())
                         .ifPresent(code -> obstacles.put(row.entry().id(), code));
             }
             return obstacles;
@@ -216,38 +223,39 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
 
     /**
      * Handles what no freed seat triggers: people who became eligible later, studio closures and times that have
-     * started. Call it regularly. Waitlists that are simply still full are not locked.
+     * started. Call it regularly. It locks nothing unless an entry can be promoted or has to end.
      */
     public void review() {
         BookingLifecycle lifecycle = approvals.lifecycle();
-        for (UUID id : transactions.call(this::resourcesToReview)) {
-            transactions.run(tx -> lifecycle.availabilityChanged(lifecycle.lockToChange(tx, id, List.of())));
+        // The resources with a teacher or room are locked together, and their entries keep one order.
+        Map<Optional<UUID>, List<Waiting>> byLock = transactions.call(this::entriesToReview).stream()
+                .collect(Collectors.groupingBy(waiting -> Optional.of(waiting.resource())
+                        .filter(resource -> !resource.requirements().isShared())
+                        .map(Resource::id)));
+        for (List<Waiting> due : byLock.values()) {
+            UUID resourceId = due.getFirst().resource().id();
+            Freed times =
+                    Freed.during(due.stream().map(Waiting::period).distinct().toList());
+            transactions.run(
+                    tx -> lifecycle.availabilityChanged(lifecycle.lockToChange(tx, resourceId, List.of(), times)));
         }
     }
 
-    private List<UUID> resourcesToReview(Transaction tx) {
-        Map<UUID, Set<Slot>> awaited =
-                StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, null, null)).stream()
-                        .collect(Collectors.groupingBy(
-                                WaitlistEntry::resourceId,
-                                Collectors.mapping(WaitlistEntry::slot, Collectors.toSet())));
-        return awaited.entrySet().stream()
-                .filter(times -> needsReview(tx, tx.resources().get(times.getKey()), times.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
-    private boolean needsReview(Transaction tx, Resource resource, Set<Slot> slots) {
+    private List<Waiting> entriesToReview(Transaction tx) {
         Instant now = clock.instant();
-        return slots.stream()
-                .anyMatch(slot -> !slot.start().isAfter(now)
-                        || WaitlistTimes.isCalledOff(tx, resource, slot, now)
-                        || hasSeats(tx, resource, slot));
-    }
-
-    private static boolean hasSeats(Transaction tx, Resource resource, Slot slot) {
-        return tx.bookings()
-                .occupancyToBook(resource, resource.rules().withBreak(slot))
-                .fits(slot);
+        List<WaitlistEntry> entries =
+                StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, null, null));
+        Function<UUID, Resource> resources =
+                tx.resources().lookupOf(entries.stream().map(WaitlistEntry::resourceId));
+        List<Waiting> all = entries.stream()
+                .map(entry -> new Waiting(entry, resources.apply(entry.resourceId())).current())
+                .toList();
+        WaitlistTimes times = new WaitlistTimes(tx, entries, now);
+        Prospects prospects = new Prospects(new BookingFacts(tx), approvals.lifecycle(), all);
+        return all.stream()
+                .filter(waiting -> !waiting.slot().start().isAfter(now)
+                        || times.isCalledOff(waiting.resource(), waiting.slot())
+                        || prospects.canTakeSeat(waiting))
+                .toList();
     }
 }

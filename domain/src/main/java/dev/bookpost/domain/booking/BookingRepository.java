@@ -5,6 +5,7 @@ import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -151,6 +152,14 @@ public interface BookingRepository {
     default List<Booking> findStartingAt(UUID memberId, Instant start) {
         return withMembers(new Filter(null, null, memberId, start, start.plusSeconds(1))).keySet().stream()
                 .filter(booking -> booking.slot().start().equals(start))
+                .toList();
+    }
+
+    /** Returns the bookings of several members that end after a moment, whatever their status. */
+    @Internal
+    default List<Booking> findEndingAfter(Collection<UUID> memberIds, Instant moment) {
+        return memberIds.stream()
+                .flatMap(id -> withMembers(new Filter(null, null, id, moment, null)).keySet().stream())
                 .toList();
     }
 

@@ -5,10 +5,12 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.studio.internal.Freed;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -38,6 +40,23 @@ public interface WaitlistRepository {
             Resource resource, Slot period, Supplier<Collection<UUID>> competitorIds) {
         Collection<UUID> ids = competitorIds.get();
         return isAnyoneWaiting(ids) ? ofResources(ids) : List.of();
+    }
+
+    /**
+     * Returns at least the entries that overlap a freed time, with breaks, and could use a seat, teacher or room of these resources.
+     * The default returns all.
+     */
+    @Internal
+    default List<WaitlistEntry> waitingFor(Freed freed, Collection<UUID> resourceIds) {
+        return list(new Filter(null, null, null, null, null));
+    }
+
+    /** Returns those of the entries that still exist. */
+    @Internal
+    default List<WaitlistEntry> findAll(Set<UUID> ids) {
+        return list(new Filter(null, null, null, null, null)).stream()
+                .filter(entry -> ids.contains(entry.id()))
+                .toList();
     }
 
     /** Returns the entries that match the filter's resource, member and period. */

@@ -123,7 +123,7 @@ public final class BookingFacts {
 
     /** Returns the pass that a new booking would be charged to. */
     public Optional<Pass> usablePass(UUID memberId, Resource resource, Slot slot) {
-        return new MemberPasses(tx, memberId).usableFor(resource, slot);
+        return new MemberPasses(tx, Set.of(memberId), slot.start()).usableFor(memberId, resource, slot);
     }
 
     /** Finds a late cancellation of this very seat, or an expired offer of it, whose visit can pay for taking it back. */

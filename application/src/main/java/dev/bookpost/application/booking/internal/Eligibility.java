@@ -4,11 +4,13 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** Judges any number of times for one member, from facts about that member that were read once. */
+/** Judges any number of times for some members, from facts about them that were read once. */
 @NullMarked
 public interface Eligibility {
+
     /** Returns why the member could not take a free seat. */
-    Optional<Refusal.Code> objectionTo(Resource resource, Slot slot);
+    Optional<Refusal.Code> objectionTo(UUID memberId, Resource resource, Slot slot);
 }

@@ -2,43 +2,51 @@ package dev.bookpost.application.booking.internal;
 
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses one member's pass for any number of times. It reads nothing until it is asked, and each fact once if the earliest time comes
- * first. Any change to the member's bookings makes it out of date.
+ * Chooses the passes of some members for any number of times. It reads nothing until it is asked, and then each fact once for all of them.
+ * Any change to their bookings makes it out of date.
  */
 @NullMarked
 public final class MemberPasses {
-    private final Transaction tx;
-    private final UUID memberId;
-    private @Nullable List<Pass> passes;
-    private Set<Booking> bookings = Set.of();
-    private Instant bookingsReadFrom = Instant.MAX;
 
-    public MemberPasses(Transaction tx, UUID memberId) {
+    private final Transaction tx;
+    private final Set<UUID> memberIds;
+    private @Nullable Map<UUID, List<Pass>> passes;
+    private @Nullable List<Booking> lateCancellations;
+    private final Instant from;
+
+    /** Takes a moment before the end of every time that it will be asked about. */
+    public MemberPasses(Transaction tx, Set<UUID> memberIds, Instant from) {
         this.tx = tx;
-        this.memberId = memberId;
+        this.memberIds = memberIds;
+        this.from = from;
     }
 
     /** Returns the pass that a new booking would be charged to. A used-up pass still pays for a seat that was cancelled late. */
-    public Optional<Pass> usableFor(Resource resource, Slot slot) {
+    public Optional<Pass> usableFor(UUID memberId, Resource resource, Slot slot) {
         if (passes == null) {
-            passes = StudioRepositories.of(tx).passes().of(memberId);
+            PassRepository stored = StudioRepositories.of(tx).passes();
+            passes = (memberIds.size() == 1 ? stored.of(memberId) : stored.ofAll(memberIds))
+                    .stream().collect(Collectors.groupingBy(Pass::memberId));
         }
-        List<Pass> covering =
-                passes.stream().filter(pass -> pass.covers(resource, slot)).toList();
+        List<Pass> covering = passes.getOrDefault(memberId, List.of()).stream()
+                .filter(pass -> pass.covers(resource, slot))
+                .toList();
         return covering.stream()
                 .filter(pass -> pass.remaining() > 0)
                 .findFirst()
@@ -48,13 +56,12 @@ public final class MemberPasses {
     }
 
     private boolean hasPaidFor(Pass pass, Resource resource, Slot slot) {
-        if (slot.start().isBefore(bookingsReadFrom)) {
-            bookings = tx.bookings()
-                    .withMembers(new Filter(null, null, memberId, slot.start(), null))
-                    .keySet();
-            bookingsReadFrom = slot.start();
+        if (lateCancellations == null) {
+            lateCancellations = tx.bookings().findEndingAfter(memberIds, from).stream()
+                    .filter(booking -> booking.details().cancelledLate())
+                    .toList();
         }
-        return bookings.stream()
+        return lateCancellations.stream()
                 .filter(booking -> pass.id().equals(booking.details().passId()))
                 .anyMatch(booking -> isLateCancellationOf(booking, resource, slot));
     }

@@ -29,8 +29,10 @@ public record EditWarnings(Transactions transactions, Clock clock) {
         Instant now = clock.instant();
         Filter upcoming = new Filter(null, after.id(), null, now, null);
         return transactions.call(tx -> {
-            long waiting = StudioRepositories.of(tx).waitlists().list(upcoming).stream()
-                    .filter(entry -> WaitlistTimes.isCalledOff(tx, after, entry.slot(), now))
+            List<WaitlistEntry> entries = StudioRepositories.of(tx).waitlists().list(upcoming);
+            WaitlistTimes times = new WaitlistTimes(tx, entries, now);
+            long waiting = entries.stream()
+                    .filter(entry -> times.isCalledOff(after, entry.slot()))
                     .count();
             long shifted = tx.bookings().countLiveByTime(upcoming).entrySet().stream()
                     .filter(time -> ChangedDetails.showsOtherTime(before, after, time.getKey()))

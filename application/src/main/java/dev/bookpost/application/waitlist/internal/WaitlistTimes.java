@@ -5,47 +5,57 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Decides what a resource's current rules mean for the time of a waitlist. */
 @NullMarked
 public final class WaitlistTimes {
-    private WaitlistTimes() {}
+    private final Transaction tx;
+    private final Instant now;
+    private final List<WaitlistEntry> entries;
+    private @Nullable Map<UUID, Map<Slot, Integer>> booked;
+
+    /** Takes the entries that it will be asked about. It needs at most one query for all of them. */
+    public WaitlistTimes(Transaction tx, List<WaitlistEntry> entries, Instant now) {
+        this.tx = tx;
+        this.entries = entries;
+        this.now = now;
+    }
 
     /** Whether the waitlist must end, because its time is no longer offered. */
-    public static boolean isCalledOff(Transaction tx, Resource resource, Slot slot, Instant now) {
+    public boolean isCalledOff(Resource resource, Slot slot) {
         return resource.archived()
                 || (resource.rules()
                                 .objectionTo(ChangePolicy.currentTime(resource, slot), now, BookingWindow.OVERRIDDEN)
                                 .isPresent()
-                        && !awaitsMove(tx, resource, slot));
+                        && !awaitsMove(resource, slot));
     }
 
     /** After a class's time has changed, its waitlist stays as long as there are bookings that it could move with. */
-    private static boolean awaitsMove(Transaction tx, Resource resource, Slot slot) {
-        return resource.isClass()
-                && !resource.rules().isClosed(slot)
-                && tx
-                        .bookings()
-                        .countLiveByTime(new Filter(null, resource.id(), null, slot.start(), slot.end()))
-                        .keySet()
-                        .stream()
-                        .anyMatch(booked -> booked.start().equals(slot.start()));
+    private boolean awaitsMove(Resource resource, Slot slot) {
+        if (!resource.isClass() || resource.rules().isClosed(slot)) {
+            return false;
+        }
+        if (booked == null) {
+            Slot span = spanning(entries.stream().map(WaitlistEntry::slot).toList());
+            booked = tx.bookings().countLiveByResource(new Filter(null, null, null, span.start(), span.end()));
+        }
+        return booked.getOrDefault(resource.id(), Map.of()).keySet().stream()
+                .anyMatch(time -> time.start().equals(slot.start()));
     }
 
-    /** Gives an entry the current length of its session, so that it keeps its claim to a seat. The resource must be locked. */
-    public static WaitlistEntry follow(Transaction tx, Resource resource, WaitlistEntry entry) {
-        Slot session = ChangePolicy.currentTime(resource, entry.slot());
-        if (!session.equals(entry.slot())) {
-            StudioRepositories.of(tx)
-                    .schedules()
-                    .ifPresent(stored -> stored.resizeWaitlistEntry(entry.id(), session.end()));
-        }
-        return new WaitlistEntry(
-                entry.id(), entry.resourceId(), entry.memberId(), session, entry.note(), entry.position());
+    /** Returns the period from the first start to the last end of one or more times. */
+    public static Slot spanning(List<Slot> times) {
+        return new Slot(
+                Collections.min(times.stream().map(Slot::start).toList()),
+                Collections.max(times.stream().map(Slot::end).toList()));
     }
 }

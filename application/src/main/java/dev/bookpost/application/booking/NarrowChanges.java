@@ -1,0 +1,85 @@
+package dev.bookpost.application.booking;
+
+import dev.bookpost.application.booking.internal.WideLockNeeded;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.studio.internal.Freed;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs a change to one time under hour locks, so that other resources can be changed in other hours meanwhile.
+ *
+ * <p>Those locks can turn out to be too narrow. For example, a cancellation from 18:00 to 19:00 finds someone waiting from 18:00 to 20:00.
+ * Adding a lock could deadlock, so the transaction is then rolled back, and runs again under the wide lock.
+ */
+@NullMarked
+record NarrowChanges(Transactions transactions, BookingLifecycle lifecycle) {
+
+    /** A longer time takes the wide lock instead of one lock for each hour. */
+    private static final Duration LONGEST = Duration.ofHours(12);
+
+    /** Runs a request to book a time or to wait for it. The members are asked for before anything is locked. */
+    <R> R request(
+            UUID resourceId, Slot slot, Function<Transaction, List<UUID>> members, Function<BookingLocks, R> work) {
+        return run((tx, narrow) -> {
+            List<UUID> memberIds = members.apply(tx);
+            if (!narrow || isLong(slot)) {
+                return work.apply(lifecycle.lockToBook(tx, resourceId, memberIds));
+            }
+            BookingLocks locks = lockHours(tx, resourceId, slot);
+            if (!tx.bookings().findOverdue(resourceId, lifecycle.now(), 1).isEmpty()) {
+                throw new WideLockNeeded(); // The expired hold can be at any time.
+            }
+            locks.lockMembers(memberIds.stream());
+            return work.apply(locks);
+        });
+    }
+
+    /** Runs a change that leaves a booking at its time. */
+    <R> R change(
+            Function<Transaction, Booking> find,
+            BiFunction<Transaction, Booking, Freed> frees,
+            BiFunction<BookingLocks, Booking, R> change) {
+        return run((tx, narrow) -> {
+            Booking found = find.apply(tx);
+            Freed freed = frees.apply(tx, found);
+            if (!narrow || isLong(found.slot())) {
+                BookingLocks locks = lifecycle.lockFor(tx, List.of(found), freed);
+                return change.apply(locks, locks.lock(found));
+            }
+            BookingLocks locks = lockHours(tx, found.resourceId(), found.slot());
+            lifecycle.lockWithWaiting(locks, Stream.of(found.memberId()), freed);
+            Booking booking = locks.lock(found);
+            if (!booking.slot().equals(found.slot())) {
+                throw new WideLockNeeded(); // It was moved while we waited, so we hold the wrong hours.
+            }
+            return change.apply(locks, booking);
+        });
+    }
+
+    private <R> R run(BiFunction<Transaction, Boolean, R> attempt) {
+        try {
+            return transactions.callAsWriter(tx -> attempt.apply(tx, lifecycle.hasHourLocks()));
+        } catch (WideLockNeeded restart) {
+            return transactions.callAsWriter(tx -> attempt.apply(tx, false));
+        }
+    }
+
+    private BookingLocks lockHours(Transaction tx, UUID resourceId, Slot slot) {
+        BookingLocks locks = new BookingLocks(tx, lifecycle);
+        locks.lockResourceDuring(resourceId, slot);
+        return locks;
+    }
+
+    private static boolean isLong(Slot slot) {
+        return slot.length().compareTo(LONGEST) > 0;
+    }
+}
