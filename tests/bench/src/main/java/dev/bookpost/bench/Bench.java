@@ -22,10 +22,12 @@ public final class Bench {
             BookingBench.rush(run);
             StudioBench.local(run);
             StudioBench.distant(run);
+            StudioBench.waitlists(run);
         });
         scenarios.put("rush-rooms", BookingBench::rush);
         scenarios.put("rush-local", StudioBench::local);
         scenarios.put("rush-distant", StudioBench::distant);
+        scenarios.put("rush-waitlists", StudioBench::waitlists);
         scenarios.put("overload", BookingBench::overload);
         scenarios.put("drain", DrainBench::drain);
         scenarios.put("snapshot", DrainBench::snapshot);

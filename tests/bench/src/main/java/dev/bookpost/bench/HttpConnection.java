@@ -18,6 +18,7 @@ final class HttpConnection implements AutoCloseable {
 
     private final Socket socket;
     private final InputStream in;
+    private String location = "";
 
     HttpConnection(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
@@ -40,6 +41,9 @@ final class HttpConnection implements AutoCloseable {
         boolean hasRetryAfter = false;
         for (String header = readLine(); !header.isEmpty(); header = readLine()) {
             hasRetryAfter |= header.startsWith("Retry-After:");
+            if (header.startsWith("Location: ")) {
+                location = header.substring("Location: ".length());
+            }
             if (header.startsWith("Content-Length: ")) {
                 length = Integer.parseInt(header.substring("Content-Length: ".length()));
             }
@@ -51,6 +55,11 @@ final class HttpConnection implements AutoCloseable {
             skipChunks();
         }
         return status;
+    }
+
+    /** Returns the latest {@code Location} header. */
+    String location() {
+        return location;
     }
 
     private void skipChunks() throws IOException {

@@ -72,6 +72,10 @@ final class Load {
         return BenchRun.median(millis(status));
     }
 
+    double seconds() {
+        return seconds;
+    }
+
     double perSecond(int status) {
         return millis(status).size() / seconds;
     }

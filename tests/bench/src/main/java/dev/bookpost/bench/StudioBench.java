@@ -15,6 +15,8 @@ import org.jspecify.annotations.NullMarked;
 final class StudioBench {
     private static final int MEMBERS = 320;
     private static final int WARM_UP_MILLIS = 25_000;
+    private static final Duration DISTANCE = Duration.ofMillis(2);
+    private static final List<Mode> WITH_ENOUGH_SEATS = List.of(Mode.CONTROL, Mode.TOKEN, Mode.SESSIONS);
 
     /** One row of the report, with a result for each round. */
     private record Row(String name, StudioRush studio, Mode mode, List<Result> results) {
@@ -38,10 +40,10 @@ final class StudioBench {
 
     static void distant(BenchRun run) throws IOException, ExecutionException, InterruptedException {
         System.out.println("  A studio with a database 2 ms away");
-        Duration distance = Duration.ofMillis(2);
-        try (StudioRush studio = new StudioRush(new Installation(run), distance, run.size(MEMBERS))) {
-            compare(run, studio, distance);
-            addProcess(run, studio);
+
+        try (StudioRush studio = new StudioRush(new Installation(run), DISTANCE, run.size(MEMBERS))) {
+            compare(run, studio, DISTANCE);
+            addProcess(run, studio, WITH_ENOUGH_SEATS);
             measure(
                     run,
                     List.of(
@@ -50,19 +52,40 @@ final class StudioBench {
         }
     }
 
+    static void waitlists(BenchRun run) throws IOException, ExecutionException, InterruptedException {
+        System.out.println("  A studio whose classes fill up, with a database 2 ms away");
+        try (StudioRush studio = new StudioRush(new Installation(run), DISTANCE, run.size(MEMBERS))) {
+            Row waitlists = new Row("Waitlists", studio, Mode.WAITLISTS);
+            Row control = new Row("Waitlists, control", studio, Mode.WAITLISTS_CONTROL);
+            Row moves = new Row("Moves", studio, Mode.MOVES);
+            Row movesControl = new Row("Moves, control", studio, Mode.MOVES_CONTROL);
+            List<Mode> warmUp = List.of(Mode.MOVES_CONTROL, Mode.WAITLISTS);
+            measureWithBaseline(run, List.of(waitlists, control, moves, movesControl), DISTANCE, warmUp);
+            run.reportRatio("Waitlists: rate / the control's", waitlists.rates(), control.rates());
+            run.reportRatio("Moves: rate / the control's", moves.rates(), movesControl.rates());
+        }
+    }
+
     private static void compare(BenchRun run, StudioRush studio, Duration distance)
             throws IOException, ExecutionException, InterruptedException {
-        addProcess(run, studio);
         Row sessions = new Row("Sessions", studio, Mode.SESSIONS);
         Row token = new Row("Token", studio, Mode.TOKEN);
         Row control = new Row("Control", studio, Mode.CONTROL);
-        List<Row> ours = List.of(sessions, control, token);
+        measureWithBaseline(run, List.of(sessions, control, token), distance, WITH_ENOUGH_SEATS);
+        run.reportRatio("Sessions: rate / the control's", sessions.rates(), control.rates());
+        run.reportRatio("Token: rate / the control's", token.rates(), control.rates());
+    }
+
+    /** Starts the rows' studio and measures them, in turn with another release if one is given. */
+    private static void measureWithBaseline(BenchRun run, List<Row> ours, Duration distance, List<Mode> warmUp)
+            throws IOException, ExecutionException, InterruptedException {
+        addProcess(run, ours.getFirst().studio(), warmUp);
         String classPath = System.getProperty("bench.baseline.service");
         if (classPath == null) {
             measure(run, ours);
         } else {
             try (StudioRush baseline = new StudioRush(new Installation(run, classPath), distance, run.size(MEMBERS))) {
-                addProcess(run, baseline);
+                addProcess(run, baseline, warmUp);
                 List<Row> pairs = ours.stream()
                         .flatMap(row -> Stream.of(row, new Row(row.name() + ", baseline", baseline, row.mode())))
                         .toList();
@@ -75,14 +98,12 @@ final class StudioBench {
                 }
             }
         }
-        run.reportRatio("Sessions: rate / the control's", sessions.rates(), control.rates());
-        run.reportRatio("Token: rate / the control's", token.rates(), control.rates());
     }
 
-    private static void addProcess(BenchRun run, StudioRush studio)
+    private static void addProcess(BenchRun run, StudioRush studio, List<Mode> modes)
             throws IOException, ExecutionException, InterruptedException {
         run.progress("starting and warming up a process");
-        studio.addProcess(run.size(Integer.getInteger("bench.warmup.millis", WARM_UP_MILLIS)));
+        studio.addProcess(run.size(Integer.getInteger("bench.warmup.millis", WARM_UP_MILLIS)), modes);
     }
 
     /** The rows take turns, in an order that reverses in every round. */
@@ -94,7 +115,9 @@ final class StudioBench {
             }
         }
         for (Row row : rows) {
-            run.report(row.name() + ": bookings per second", row.rates());
+            run.report(
+                    row.name() + (row.mode().fillsUp() ? ": requests per second" : ": bookings per second"),
+                    row.rates());
             run.report(
                     row.name() + ": time of a read / when idle",
                     row.results().stream().map(Result::readSlowdown).toList());

@@ -32,16 +32,44 @@ final class StudioRush implements AutoCloseable {
     private static final int BOOKINGS_PER_CONNECTION = 2;
     private static final long MILLIS_BETWEEN_READS = 100;
 
-    /** How the members book. The control uses sessions, and its classes have no teachers or rooms. */
+    /** How the members book. A control uses sessions, and its classes have no teachers or rooms. */
     enum Mode {
         SESSIONS,
         TOKEN,
-        CONTROL
+        CONTROL,
+        WAITLISTS,
+        WAITLISTS_CONTROL,
+        MOVES,
+        MOVES_CONTROL;
+
+        boolean isControl() {
+            return this == CONTROL || this == WAITLISTS_CONTROL || this == MOVES_CONTROL;
+        }
+
+        boolean hasMoves() {
+            return this == MOVES || this == MOVES_CONTROL;
+        }
+
+        /** Whether it is an {@link Opening}. */
+        boolean fillsUp() {
+            return this == WAITLISTS || this == WAITLISTS_CONTROL || hasMoves();
+        }
     }
+
+    record Rate(double perSecond, int unavailable) {}
 
     record Result(double perSecond, double readSlowdown, int unavailable) {}
 
-    private record Session(UUID resourceId, Instant start) {}
+    record Session(UUID resourceId, Instant start) {
+
+        Session weeksLater(int weeks) {
+            return new Session(resourceId, start.plus(Duration.ofDays(7L * weeks)));
+        }
+
+        String times() {
+            return "\"start\": \"%s\", \"end\": \"%s\"".formatted(start, start.plus(Duration.ofMinutes(50)));
+        }
+    }
 
     private final Installation site;
     private final DelayedLink link;
@@ -59,7 +87,7 @@ final class StudioRush implements AutoCloseable {
         int port = URI.create(url.substring("jdbc:".length())).getPort();
         link = new DelayedLink(port, distance);
         databaseUrl = distance.isZero() ? url : url.replace(":" + port + "/", ":" + link.port() + "/");
-        site.addMembers(memberCount);
+        site.addMembers(memberCount + Opening.BYSTANDERS);
         members = site.sql
                 .fetch("select md5('member' || i)::uuid from generate_series(1, ?) i", memberCount)
                 .getValues(0, UUID.class);
@@ -86,11 +114,11 @@ final class StudioRush implements AutoCloseable {
         sessions.add(new Session(id, day.atTime(hour, 0).toInstant(ZoneOffset.UTC)));
     }
 
-    /** Starts one more process, and sends it bookings for at least this long. */
-    void addProcess(long warmUpMillis) throws IOException, ExecutionException, InterruptedException {
+    /** Starts one more process, and sends it these kinds of requests in turn for at least this long. */
+    void addProcess(long warmUpMillis, List<Mode> modes) throws IOException, ExecutionException, InterruptedException {
         ports.add(site.serveAt(databaseUrl));
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(warmUpMillis);
-        List<Mode> modes = List.of(Mode.CONTROL, Mode.TOKEN, Mode.SESSIONS);
+
         for (int i = 0; System.nanoTime() - end < 0; i++) {
             Mode mode = modes.get(i % modes.size());
             reset(mode);
@@ -104,43 +132,49 @@ final class StudioRush implements AutoCloseable {
     Result measure(Mode mode) throws ExecutionException, InterruptedException {
         reset(mode);
         List<Double> idle = millis(readUntil(count -> count == 10), 200);
-        FutureTask<Load> rush = new FutureTask<>(() -> book(mode, ports));
+        FutureTask<Rate> rush = new FutureTask<>(() -> book(mode, ports));
         Thread.ofPlatform().daemon().start(rush);
         List<Load> reads = readUntil(count -> rush.isDone());
-        Load bookings = rush.get();
+        Rate rate = rush.get();
         awaitEmails();
         List<Double> refused = millis(reads, 503);
         List<Double> busy =
                 Stream.concat(millis(reads, 200).stream(), refused.stream()).toList();
         return new Result(
-                bookings.perSecond(201),
-                BenchRun.median(busy) / BenchRun.median(idle),
-                bookings.millis(503).size() + refused.size());
+                rate.perSecond(), BenchRun.median(busy) / BenchRun.median(idle), rate.unavailable() + refused.size());
     }
 
     private void reset(Mode mode) {
         site.sql.execute("analyze");
         site.sql.execute("delete from email_outbox");
-        site.sql.execute("delete from booking");
+        site.sql.execute("delete from waitlist_entry; delete from booking");
+        site.sql.execute("update resource set capacity = ?", mode.fillsUp() ? Opening.SEATS : 12);
         site.sql.execute(
-                mode == Mode.CONTROL
+                mode.isControl()
                         ? "update resource set teacher = '', room = ''"
                         : "update resource set teacher = 'Teacher ' || position % 10, room = 'Room ' || position % 4");
+        if (mode.hasMoves()) {
+            Opening.addBystanders(site.sql, sessions, members.size());
+        }
     }
 
     /** Each member books once, and every class gets an equal share. */
-    private Load book(Mode mode, List<Integer> targets) throws ExecutionException, InterruptedException {
+    private Rate book(Mode mode, List<Integer> targets) throws ExecutionException, InterruptedException {
         List<Integer> order =
                 new ArrayList<>(IntStream.range(0, members.size()).boxed().toList());
         Collections.shuffle(order, random);
+        if (mode.fillsUp()) {
+            return new Opening(sessions, order, mode.hasMoves()).run(targets);
+        }
         Queue<Integer> waiting = new ConcurrentLinkedQueue<>(order);
-        return new Load(
+        Load load = new Load(
                         targets,
                         members.size() / BOOKINGS_PER_CONNECTION,
                         BOOKINGS_PER_CONNECTION,
                         0,
                         (http, connection) -> book(http, mode, waiting.remove()))
                 .await(201, 503);
+        return new Rate(load.perSecond(201), load.millis(503).size());
     }
 
     private int book(HttpConnection http, Mode mode, int member) throws IOException {
