@@ -33,7 +33,8 @@
             !{var booking = request.booking();}
             <div class="panel wait stack">
               <div><h3><a id="request-${booking.id().toString()}" href="${base}/bookings/${booking.id().toString()}">${page.name(request.member())}</a></h3><p>${times.near(booking.slot().start(), page.now())}<br>${page.text(request.resource().name())}, ${page.length(booking.slot().length().toMinutes())}</p>
-                @if(!request.seriesText().isEmpty())<p>${request.seriesText()}</p>@endif
+                !{var seriesText = request.seriesText();}
+                @if(!seriesText.isEmpty())<p>${seriesText}</p>@endif
                 @if(booking.details().offered())@template.state(booked = request, css = "small")<p>@template.phone(number = request.member().phone(), id = "phone-" + booking.id())</p>@endif
                 <p class="soft small">@if(!booking.note().isEmpty())“${booking.note()}”<br>@endif${request.deadlineText()}</p></div>
               @if(request.canBeApproved())

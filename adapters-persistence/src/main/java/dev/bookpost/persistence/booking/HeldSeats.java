@@ -17,8 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
+import org.jooq.Record4;
+import org.jooq.Row2;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
@@ -36,6 +39,8 @@ final class HeldSeats {
 
     /** A new session that holds seats for an old one. */
     record Hold(UUID resourceId, Instant oldStart, Instant newStart) {}
+
+    private record OldSession(UUID resourceId, Instant start) {}
 
     private final DSLContext db;
     private final Slot span;
@@ -62,32 +67,58 @@ final class HeldSeats {
                         row.get(SESSION_SUCCESSOR.NEW_START)))));
     }
 
-    Map<UUID, List<Taken>> byResource(List<Hold> holds) {
+    /** Takes two queries, if any of the holds is in the span. */
+    Map<UUID, List<Taken>> byResource(List<Hold> all) {
+        List<Hold> holds =
+                all.stream().filter(hold -> sessionOf(hold).overlaps(span)).toList();
+        if (holds.isEmpty()) {
+            return Map.of();
+        }
+        List<Row2<UUID, Instant>> oldSessions = holds.stream()
+                .map(hold -> DSL.row(hold.resourceId(), hold.oldStart()))
+                .toList();
+        Map<OldSession, List<Record4<UUID, Instant, UUID, Instant>>> booked = db.select(
+                        BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.ID, BOOKING.FREE_AGAIN_AT)
+                .from(BOOKING)
+                .where(DSL.row(BOOKING.RESOURCE_ID, BOOKING.STARTS_AT).in(oldSessions), BookingQueries.IS_LIVE)
+                .collect(Collectors.groupingBy(row -> new OldSession(row.value1(), row.value2())));
+        Map<OldSession, List<UUID>> waiting = db.select(
+                        WAITLIST_ENTRY.RESOURCE_ID, WAITLIST_ENTRY.STARTS_AT, WAITLIST_ENTRY.ID)
+                .from(WAITLIST_ENTRY)
+                .where(DSL.row(WAITLIST_ENTRY.RESOURCE_ID, WAITLIST_ENTRY.STARTS_AT)
+                        .in(oldSessions))
+                .fetchGroups(row -> new OldSession(row.value1(), row.value2()), row -> row.value3());
         Map<UUID, List<Taken>> held = new HashMap<>();
         for (Hold hold : holds) {
-            Resource resource = requireNonNull(classes.get(hold.resourceId()));
-            Slot session = resource.ownRules().withBreak(resource.sessionAt(hold.newStart()));
-            if (session.overlaps(span)) {
-                List<Taken> seats = held.computeIfAbsent(resource.id(), id -> new ArrayList<>());
-                holders(resource, hold.oldStart(), session)
-                        .forEach(id -> seats.add(new Taken(id, -1 - seats.size(), session)));
-            }
+            OldSession old = new OldSession(hold.resourceId(), hold.oldStart());
+            Map<UUID, Slot> times = booked.getOrDefault(old, List.of()).stream()
+                    .collect(Collectors.toMap(row -> row.value3(), row -> new Slot(row.value2(), row.value4())));
+            List<Taken> seats = held.computeIfAbsent(hold.resourceId(), id -> new ArrayList<>());
+            Slot session = sessionOf(hold);
+            holders(hold, times, waiting.getOrDefault(old, List.of()))
+                    .forEach(id -> seats.add(new Taken(id, -1 - seats.size(), session)));
         }
         return held;
     }
 
     /** A booking that overlaps the new session has a seat in it already. Seats that are left go to the old waitlist. */
-    private List<UUID> holders(Resource resource, Instant oldStart, Slot session) {
-        Map<UUID, Slot> booked = db.select(BOOKING.ID, BOOKING.FREE_AGAIN_AT)
-                .from(BOOKING)
-                .where(BOOKING.RESOURCE_ID.eq(resource.id()), BOOKING.STARTS_AT.eq(oldStart), BookingQueries.IS_LIVE)
-                .fetchMap(BOOKING.ID, row -> new Slot(oldStart, row.value2()));
-        List<UUID> waiting = db.select(WAITLIST_ENTRY.ID)
-                .from(WAITLIST_ENTRY)
-                .where(WAITLIST_ENTRY.RESOURCE_ID.eq(resource.id()), WAITLIST_ENTRY.STARTS_AT.eq(oldStart))
-                .limit(Math.max(0, resource.capacity() - booked.size()))
-                .fetch(WAITLIST_ENTRY.ID);
-        booked.values().removeIf(session::overlaps);
-        return Stream.concat(booked.keySet().stream(), waiting.stream()).toList();
+    private List<UUID> holders(Hold hold, Map<UUID, Slot> booked, List<UUID> waiting) {
+        Slot session = sessionOf(hold);
+        int left = Math.max(0, classOf(hold).capacity() - booked.size());
+        return Stream.concat(
+                        booked.entrySet().stream()
+                                .filter(time -> !time.getValue().overlaps(session))
+                                .map(Map.Entry::getKey),
+                        waiting.stream().limit(left))
+                .toList();
+    }
+
+    private Slot sessionOf(Hold hold) {
+        Resource resource = classOf(hold);
+        return resource.ownRules().withBreak(resource.sessionAt(hold.newStart()));
+    }
+
+    private Resource classOf(Hold hold) {
+        return requireNonNull(classes.get(hold.resourceId()));
     }
 }

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -155,16 +156,26 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                 .execute();
     }
 
-    /** A cursor is the start and the id of the last booking. */
     @Override
     public Page<Booking> list(Filter filter, Page.Request request) {
+        return list(matches(filter), request);
+    }
+
+    @Internal
+    @Override
+    public Page<Booking> listAtLeast(Set<UUID> resourceIds, Slot period, Page.Request request) {
+        return list(matches(resourceIds, period), request);
+    }
+
+    /** A cursor is the start and the id of the last booking. */
+    private Page<Booking> list(Condition condition, Page.Request request) {
         Condition isAfter = Faults.readOne("cursor", request.after(), noCondition(), "fault.cursor", cursor -> {
             String[] parts = cursor.split("~", 2);
             return row(BOOKING.STARTS_AT, BOOKING.ID).gt(Typed.instant(parts[0]), UUID.fromString(parts[1]));
         });
         return Page.of(
                 db.selectFrom(BOOKING)
-                        .where(matches(filter))
+                        .where(condition)
                         .and(isAfter)
                         .orderBy(BOOKING.STARTS_AT, BOOKING.ID)
                         .limit(request.limit() + 1)
@@ -230,6 +241,11 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                 .and(isNullOr(filter.to(), BOOKING.STARTS_AT::lt));
     }
 
+    private static Condition matches(Set<UUID> resourceIds, Slot period) {
+        return BOOKING.RESOURCE_ID.eq(DSL.any(resourceIds.toArray(UUID[]::new)))
+                .and(matches(new Filter(null, null, null, period.start(), period.end())));
+    }
+
     private static <T> Condition isNullOr(T value, Function<T, Condition> condition) {
         return value == null ? noCondition() : condition.apply(value);
     }
@@ -283,9 +299,19 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
     @Internal
     @Override
     public Map<UUID, Map<Slot, Integer>> countLiveByResource(Filter filter) {
+        return countLiveByResource(matches(filter));
+    }
+
+    @Internal
+    @Override
+    public Map<UUID, Map<Slot, Integer>> countLiveOf(Set<UUID> resourceIds, Slot period) {
+        return countLiveByResource(matches(resourceIds, period));
+    }
+
+    private Map<UUID, Map<Slot, Integer>> countLiveByResource(Condition condition) {
         return db.select(BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.ENDS_AT, DSL.count())
                 .from(BOOKING)
-                .where(IS_LIVE, matches(filter))
+                .where(IS_LIVE, condition)
                 .groupBy(BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.ENDS_AT)
                 .collect(Collectors.groupingBy(
                         row -> row.value1(),

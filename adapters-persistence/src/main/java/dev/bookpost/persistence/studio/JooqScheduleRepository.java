@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -61,10 +62,8 @@ record JooqScheduleRepository(DSLContext db) implements ScheduleRepository {
     }
 
     @Override
-    public int revision(UUID resourceId) {
-        return db.fetchOptional(RESOURCE_REVISION, RESOURCE_REVISION.RESOURCE_ID.eq(resourceId))
-                .map(row -> row.getRevision())
-                .orElse(0);
+    public Map<UUID, Integer> revisions() {
+        return db.selectFrom(RESOURCE_REVISION).fetchMap(RESOURCE_REVISION.RESOURCE_ID, RESOURCE_REVISION.REVISION);
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -41,23 +42,39 @@ public final class Seats {
     /** Returns the first rule that the request breaks. {@code SLOT_TAKEN} means that it breaks no other. */
     public Optional<Code> objectionTo(SeatRequest request) {
         return objectionTo(
-                request, locks.resource(request.resourceId()), () -> isFree(request.resourceId(), request.slot()));
+                request,
+                locks.resource(request.resourceId()),
+                () -> upcoming(request),
+                () -> isFree(request.resourceId(), request.slot()));
     }
 
     /** Like {@link #objectionTo(SeatRequest)}, with an {@link #occupancy} that the caller has read. It only reads, so it needs no lock. */
     @Internal
     public Optional<Code> objectionTo(SeatRequest request, Occupancy occupancy) {
-        return objectionTo(request, occupancy.resource(), () -> occupancy.isFree(request.slot()));
+        return objectionTo(
+                request, occupancy.resource(), () -> upcoming(request), () -> occupancy.isFree(request.slot()));
     }
 
-    private Optional<Code> objectionTo(SeatRequest request, Resource stored, BooleanSupplier isFree) {
+    /** Like {@link #objectionTo(SeatRequest, Occupancy)}, with the member's upcoming bookings. */
+    @Internal
+    public Optional<Code> objectionTo(SeatRequest request, Occupancy occupancy, List<Booking> upcoming) {
+        return objectionTo(request, occupancy.resource(), () -> upcoming, () -> occupancy.isFree(request.slot()));
+    }
+
+    private List<Booking> upcoming(SeatRequest request) {
+        return locks.tx().bookings().findAhead(request.memberId(), lifecycle.now());
+    }
+
+    private Optional<Code> objectionTo(
+            SeatRequest request, Resource stored, Supplier<List<Booking>> upcoming, BooleanSupplier isFree) {
         Resource resource = TimeChecks.asOffered(stored, request.actor(), request.window());
         if (resource.archived()) {
             return Optional.of(Code.WRONG_STATE);
         }
         return resource.rules()
                 .objectionTo(request.slot(), lifecycle.now(), request.window())
-                .or(() -> objectionToMember(locks.tx(), lifecycle, request, resource))
+                .or(() -> objectionFromUpcoming(upcoming.get(), request.actor().role(), resource, request.slot()))
+                .or(() -> lifecycle.objectionTo(locks.tx(), request.memberId(), resource, request.slot()))
                 .or(() -> isFree.getAsBoolean() ? Optional.empty() : Optional.of(Code.SLOT_TAKEN));
     }
 

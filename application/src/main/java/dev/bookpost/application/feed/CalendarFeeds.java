@@ -83,9 +83,10 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
                     name.strip(),
                     switch (feed.scope()) {
                         case MEMBER -> entries.ofBookings(owner.id());
-                        case STUDIO -> entries.ofStudio(tx.resources().all());
+                        case STUDIO -> entries.ofStudio(tx, tx.resources().all());
                         case TEACHER ->
                             entries.ofTeacher(
+                                    tx,
                                     feed.teacher(),
                                     tx.resources().all(),
                                     StudioRepositories.of(tx).substitutions().during(period));

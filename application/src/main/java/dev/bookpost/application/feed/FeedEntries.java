@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.directory.internal.VisitBatches;
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
@@ -17,6 +18,7 @@ import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -25,25 +27,38 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The events of a feed. Its streams are lazy: each batch is read in a transaction of its own when it is needed. */
+/** The events of a feed. Classes are counted at once. Bookings are streamed: each batch is read in a transaction of its own when it is needed. */
 @NullMarked
 record FeedEntries(Transactions transactions, Member reader, Slot period, Instant now, String publicUrl) {
     private static final int BATCH = 1_000;
 
+    /** How many are booked at each time of some classes, and the classes' revisions. */
+    private record Classes(Map<UUID, Map<Slot, Integer>> booked, Map<UUID, Integer> revisions) {}
+
     /** Returns one event for each class, and one for each other booking. */
-    Stream<CalendarEntry> ofStudio(List<Resource> resources) {
-        return resources.stream().flatMap(resource -> {
-            Filter filter = new Filter(null, resource.id(), null, period.start(), period.end());
-            return resource.isClass()
-                    ? classes(resource, filter, slot -> true)
-                    : visits(filter).map(this::entry);
-        });
+    Stream<CalendarEntry> ofStudio(Transaction tx, List<Resource> resources) {
+        Classes all = readClasses(tx, resources.stream());
+        Set<UUID> others = resources.stream()
+                .filter(resource -> !resource.isClass())
+                .map(Resource::id)
+                .collect(Collectors.toSet());
+        Filter whole = new Filter(null, null, null, period.start(), period.end());
+        return Stream.concat(
+                resources.stream()
+                        .filter(Resource::isClass)
+                        .flatMap(resource -> classes(all, resource, whole, slot -> true)),
+                visits((inner, request) -> inner.bookings().listAtLeast(others, period, request))
+                        .filter(visit -> others.contains(visit.resource().id()))
+                        .map(this::entry));
     }
 
     /** Returns one event for each booking of a member. */
@@ -53,8 +68,15 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
     }
 
     /** Returns one event for each class that someone teaches, and one for each of their other bookings. */
-    Stream<CalendarEntry> ofTeacher(String teacher, List<Resource> resources, List<Substitution> substitutions) {
+    Stream<CalendarEntry> ofTeacher(
+            Transaction tx, String teacher, List<Resource> resources, List<Substitution> substitutions) {
         SharedSchedule schedule = new SharedSchedule(List.of(), Map.of(), substitutions);
+        Classes all = readClasses(
+                tx,
+                resources.stream()
+                        .filter(resource -> periodsOf(teacher, resource, substitutions)
+                                .findAny()
+                                .isPresent()));
         return resources.stream().flatMap(resource -> {
             Predicate<Slot> teaches =
                     slot -> schedule.teacherAt(resource, slot.start()).equalsIgnoreCase(teacher);
@@ -63,7 +85,7 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
                         teaches.and(slot -> span.equals(period) || !slot.start().isBefore(span.start()));
                 Filter filter = new Filter(null, resource.id(), null, span.start(), span.end());
                 return resource.isClass()
-                        ? classes(resource, filter, wanted.and(span::overlaps))
+                        ? classes(all, resource, filter, wanted.and(span::overlaps))
                         : visits(filter)
                                 .filter(visit -> wanted.test(visit.booking().slot()))
                                 .map(this::entry);
@@ -81,13 +103,20 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
                         .map(Substitution::slot);
     }
 
+    private Classes readClasses(Transaction tx, Stream<Resource> resources) {
+        Set<UUID> ids = resources.filter(Resource::isClass).map(Resource::id).collect(Collectors.toSet());
+        return new Classes(
+                tx.bookings().countLiveOf(ids, period),
+                StudioRepositories.of(tx)
+                        .schedules()
+                        .map(ScheduleRepository::revisions)
+                        .orElse(Map.of()));
+    }
+
     /** Empty classes start today, because the timetable of earlier days is not known. */
-    private Stream<CalendarEntry> classes(Resource resource, Filter filter, Predicate<Slot> wanted) {
-        Map<Slot, Integer> booked = transactions.call(tx -> tx.bookings().countLiveByTime(filter));
-        int revision = transactions.call(tx -> StudioRepositories.of(tx)
-                .schedules()
-                .map(stored -> stored.revision(resource.id()))
-                .orElse(0));
+    private Stream<CalendarEntry> classes(Classes all, Resource resource, Filter filter, Predicate<Slot> wanted) {
+        Map<Slot, Integer> booked = all.booked().getOrDefault(resource.id(), Map.of());
+        int revision = all.revisions().getOrDefault(resource.id(), 0);
         ZoneId zone = resource.ownRules().zone();
         Instant first = filter.from().isAfter(now) ? filter.from() : now;
         LocalDate end = LocalDate.ofInstant(filter.to(), zone).plusDays(1);
@@ -101,19 +130,23 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
     }
 
     private Stream<Visit> visits(Filter filter) {
+        return visits((tx, request) -> tx.bookings().list(filter, request));
+    }
+
+    private Stream<Visit> visits(BiFunction<Transaction, Page.Request, Page<Booking>> query) {
         // The first batch is also read lazily, so that it does not nest in the caller's transaction.
-        return Stream.of(filter)
+        return Stream.of(query)
                 .flatMap(unused -> Stream.iterate(
-                        batch(filter, null),
+                        batch(query, null),
                         Objects::nonNull,
-                        last -> last.next() == null ? null : batch(filter, last.next())))
+                        last -> last.next() == null ? null : batch(query, last.next())))
                 .flatMap(batch -> batch.items().stream())
                 .filter(visit -> visit.booking().state().isLive()
                         && !ChangePolicy.isCalledOff(visit.booking(), visit.resource(), now));
     }
 
-    private Page<Visit> batch(Filter filter, @Nullable String cursor) {
-        return transactions.call(tx -> VisitBatches.read(tx, filter, new Page.Request(cursor, BATCH)));
+    private Page<Visit> batch(BiFunction<Transaction, Page.Request, Page<Booking>> query, @Nullable String cursor) {
+        return transactions.call(tx -> VisitBatches.complete(tx, query.apply(tx, new Page.Request(cursor, BATCH))));
     }
 
     private CalendarEntry entry(Visit visit) {

@@ -102,7 +102,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         }
     }
 
-    private static BookedSeries bookAvailable(BookingLocks locks, SeatRequest first, int weeks) {
+    private BookedSeries bookAvailable(BookingLocks locks, SeatRequest first, int weeks) {
         UUID id = UUID.randomUUID();
         Member member = locks.member(first.memberId());
         Seats seats = locks.seats();
@@ -110,20 +110,21 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         ZonedDateTime firstStart = first.slot().start().atZone(rules.zone());
         List<Booking> booked = new ArrayList<>();
         List<Conflict> conflicts = new ArrayList<>();
+        List<Booking> upcoming = new ArrayList<>(locks.tx().bookings().findAhead(member.id(), clock.instant()));
         for (int week = 0; week < weeks; week++) {
             ZonedDateTime start = firstStart.plusWeeks(week);
             Slot slot = rules.repeatAt(start.toInstant(), first.slot());
             SeatRequest request = new SeatRequest(first.actor(), member.id(), first.resourceId(), slot, first.window());
             boolean skippedByClockChange = !start.toLocalTime().equals(firstStart.toLocalTime());
             Occupancy occupancy = seats.occupancy(first.resourceId(), slot);
-            Optional<Code> objection = skippedByClockChange
-                    ? Optional.of(Code.OFF_GRID)
-                    : WaitlistPriority.objectionTo(locks, request, occupancy);
-            if (objection.isPresent()) {
-                conflicts.add(new Conflict(start.toLocalDate(), slot, objection.get()));
+            Optional<Code> objection =
+                    skippedByClockChange ? Optional.of(Code.OFF_GRID) : seats.objectionTo(request, occupancy, upcoming);
+            if (objection.isPresent() || !WaitlistPriority.admit(locks, request, occupancy)) {
+                conflicts.add(new Conflict(start.toLocalDate(), slot, objection.orElse(Code.SLOT_TAKEN)));
             } else {
                 BookingState state = seats.initialState(first.actor(), first.resourceId(), slot);
                 booked.add(seats.take(request, occupancy, "", state, BookingDetails.ofSeries(id)));
+                upcoming.add(booked.getLast());
             }
         }
         return new BookedSeries(id, booked, conflicts);

@@ -41,16 +41,37 @@ public record WaitlistPriority() implements BookingListener {
         if (takesSeat && !locks.useAdmission(booking.memberId())) {
             WantedSeat seat = new WantedSeat(
                     booking.id(), booking.memberId(), locks.resource(booking.resourceId()), booking.slot());
-            List<Waiting> entries = overlapping(locks, seat);
-            if (isReserved(locks, seat, entries, () -> locks.facts().occupancy(seat.resource(), seat.slot()))) {
+            if (!leaveLine(locks, seat, () -> locks.facts().occupancy(seat.resource(), seat.slot()))) {
                 throw Refusal.because(Code.SLOT_TAKEN, "fault.waitlist.reserved");
             }
-            entries.stream()
-                    .map(Waiting::entry)
-                    .filter(seat::fulfils)
-                    .forEach(entry -> waitlist(locks).remove(entry.id()));
         }
         return booking.details();
+    }
+
+    /**
+     * Does the work of {@link #beforeWrite} for a booking that is written next, but returns false instead of refusing. The booking is not
+     * checked again: someone who is not locked can become eligible at any moment, and a refusal would undo the caller's other changes.
+     */
+    @Internal
+    public static boolean admit(BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy) {
+        boolean isNext = leaveLine(locks, WantedSeat.of(locks, request), () -> occupancy);
+        if (isNext) {
+            locks.admit(request.memberId());
+        }
+        return isNext;
+    }
+
+    /** Removes the member's own entry for the seat. Returns false if the seat is reserved for someone else. */
+    private static boolean leaveLine(BookingLocks locks, WantedSeat seat, Supplier<Occupancy> occupancy) {
+        List<Waiting> entries = overlapping(locks, seat);
+        if (isReserved(locks, seat, entries, occupancy)) {
+            return false;
+        }
+        entries.stream()
+                .map(Waiting::entry)
+                .filter(seat::fulfils)
+                .forEach(entry -> waitlist(locks).remove(entry.id()));
+        return true;
     }
 
     private static boolean extendsBeyondOldSlot(BookingEvent.Moved moved) {
@@ -75,10 +96,9 @@ public record WaitlistPriority() implements BookingListener {
                 .or(() -> objectionIfReserved(locks, request, () -> occupancy));
     }
 
-    static Optional<Code> objectionIfReserved(
+    private static Optional<Code> objectionIfReserved(
             BookingLocks locks, Seats.SeatRequest request, Supplier<Occupancy> occupancy) {
-        WantedSeat seat =
-                new WantedSeat(null, request.memberId(), locks.resource(request.resourceId()), request.slot());
+        WantedSeat seat = WantedSeat.of(locks, request);
         return isReserved(locks, seat, overlapping(locks, seat), occupancy)
                 ? Optional.of(Code.SLOT_TAKEN)
                 : Optional.empty();
@@ -86,6 +106,10 @@ public record WaitlistPriority() implements BookingListener {
 
     /** The seat that a member is about to take. */
     private record WantedSeat(@Nullable UUID bookingId, UUID memberId, Resource resource, Slot slot) {
+        static WantedSeat of(BookingLocks locks, Seats.SeatRequest request) {
+            return new WantedSeat(null, request.memberId(), locks.resource(request.resourceId()), request.slot());
+        }
+
         Slot period() {
             return resource.rules().withBreak(slot);
         }

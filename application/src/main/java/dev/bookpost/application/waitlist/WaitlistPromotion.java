@@ -137,22 +137,16 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
         return remaining;
     }
 
-    /**
-     * Returns false if the seat belongs to someone further ahead whom these locks do not cover. That is checked only here: such a person
-     * can become eligible at any moment, and a later refusal would undo the change that freed the seat.
-     */
+    /** Returns false if the seat belongs to someone further ahead whom these locks do not cover. */
     private boolean promote(WaitlistEntry entry, Occupancy occupancy, BookingLocks locks) {
         Seats seats = locks.seats();
         Member member = locks.member(entry.memberId());
         // Staff who are waiting follow the same rules as members.
         Seats.SeatRequest request = new Seats.SeatRequest(
                 member.withRole(Role.MEMBER), member.id(), entry.resourceId(), entry.slot(), BookingWindow.ENFORCED);
-        if (WaitlistPriority.objectionIfReserved(locks, request, () -> occupancy)
-                .isPresent()) {
+        if (!WaitlistPriority.admit(locks, request, occupancy)) {
             return false;
         }
-        waitlist(locks).remove(entry.id());
-        locks.admit(member.id());
         Resource resource = locks.resource(entry.resourceId());
         Instant now = clock.instant();
         if (now.isBefore(resource.freeCancelUntil(entry.slot()))) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -170,5 +171,18 @@ public interface BookingRepository {
                 .filter(booking -> booking.state().isLive())
                 .collect(Collectors.groupingBy(
                         Booking::resourceId, Collectors.toMap(Booking::slot, booking -> 1, Integer::sum)));
+    }
+
+    /** Like {@link #countLiveByResource}, for some resources and a period. */
+    @Internal
+    default Map<UUID, Map<Slot, Integer>> countLiveOf(Set<UUID> resourceIds, Slot period) {
+        return resourceIds.stream().collect(Collectors.toMap(
+                id -> id, id -> countLiveByTime(new Filter(null, id, null, period.start(), period.end()))));
+    }
+
+    /** Like {@link #list}, for a period, but it may leave out the bookings of all other resources than these. */
+    @Internal
+    default Page<Booking> listAtLeast(Set<UUID> resourceIds, Slot period, Page.Request request) {
+        return list(new Filter(null, null, null, period.start(), period.end()), request);
     }
 }

@@ -20,7 +20,11 @@ public final class VisitBatches {
 
     /** Returns one batch in order of start time. The caller checks access. */
     public static Page<Visit> read(Transaction tx, Filter filter, Page.Request request) {
-        Page<Booking> page = tx.bookings().list(filter, request);
+        return complete(tx, tx.bookings().list(filter, request));
+    }
+
+    /** Adds the members and resources to a batch of bookings. */
+    public static Page<Visit> complete(Transaction tx, Page<Booking> page) {
         Map<UUID, Member> members = StudioRepositories.of(tx)
                 .directory()
                 .byId(page.items().stream().map(Booking::memberId).toList());

@@ -1,5 +1,7 @@
 package dev.bookpost.application.timetable.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.member.Access;
@@ -17,14 +19,15 @@ import java.text.Collator;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -130,31 +133,43 @@ public record Rosters(Transactions transactions, Clock clock) {
         return transactions.call(tx -> {
             Slot week = Slot.ofDays(
                     first, first.plusWeeks(1), tx.resources().studio().zone());
-            return tx.resources().all().stream()
+            List<Resource> resources = tx.resources().all().stream()
                     .filter(resource -> !resource.isClass())
-                    .flatMap(resource -> appointments(tx, resource, week))
                     .toList();
+            return resources.isEmpty() ? List.of() : appointments(tx, resources, week);
         });
     }
 
-    private static Stream<Appointment> appointments(Transaction tx, Resource resource, Slot week) {
-        Filter filter = new Filter(null, resource.id(), null, week.start(), week.end());
-        if (resource.capacity() > 1) {
-            Set<Slot> pending = tx.bookings()
-                    .countLiveByTime(new Filter(Status.PENDING, resource.id(), null, week.start(), week.end()))
-                    .keySet();
-            return tx.bookings().countLiveByTime(filter).entrySet().stream()
-                    .map(time -> new Appointment(
-                            resource, time.getKey(), time.getValue(), pending.contains(time.getKey()), null));
+    private static List<Appointment> appointments(Transaction tx, List<Resource> resources, Slot week) {
+        Map<UUID, Map<Slot, Integer>> booked =
+                tx.bookings().countLiveByResource(new Filter(null, null, null, week.start(), week.end()));
+        Map<UUID, Map<Slot, Integer>> pending = resources.stream().anyMatch(resource -> resource.capacity() > 1)
+                ? tx.bookings().countLiveByResource(new Filter(Status.PENDING, null, null, week.start(), week.end()))
+                : Map.of();
+        Map<UUID, List<Slot>> privateTimes = new HashMap<>();
+        List<Appointment> appointments = new ArrayList<>();
+        for (Resource resource : resources) {
+            Map<Slot, Integer> requested = pending.getOrDefault(resource.id(), Map.of());
+            booked.getOrDefault(resource.id(), Map.of()).forEach((slot, count) -> {
+                if (resource.capacity() > 1) {
+                    appointments.add(new Appointment(resource, slot, count, requested.containsKey(slot), null));
+                } else {
+                    privateTimes
+                            .computeIfAbsent(resource.id(), id -> new ArrayList<>())
+                            .add(slot);
+                }
+            });
         }
-        return tx.bookings().withMembers(filter).entrySet().stream()
-                .filter(booked -> booked.getKey().state().isLive())
-                .map(booked -> new Visit(booked.getKey(), resource, booked.getValue()))
-                .map(visit -> new Appointment(
-                        resource,
-                        visit.booking().slot(),
-                        1,
-                        visit.booking().state().status() == Status.PENDING,
-                        visit));
+        Map<UUID, Resource> byId = resources.stream().collect(Collectors.toMap(Resource::id, resource -> resource));
+        tx.bookings().liveAtAny(privateTimes).forEach((booking, member) -> {
+            Resource resource = requireNonNull(byId.get(booking.resourceId()));
+            boolean isPending = booking.state().status() == Status.PENDING;
+            appointments.add(
+                    new Appointment(resource, booking.slot(), 1, isPending, new Visit(booking, resource, member)));
+        });
+        List<UUID> order = resources.stream().map(Resource::id).toList();
+        appointments.sort(
+                Comparator.comparing(time -> order.indexOf(time.resource().id())));
+        return appointments;
     }
 }

@@ -3,6 +3,7 @@ package dev.bookpost.domain.studio.internal;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,7 +28,8 @@ public interface ScheduleRepository {
     /** Counts a change to what calendars say about a resource. */
     void revise(UUID resourceId);
 
-    int revision(UUID resourceId);
+    /** Returns the revisions of the resources that have had one. */
+    Map<UUID, Integer> revisions();
 
     /** Changes the end of the time that someone waits for. They keep their place in line. */
     void resizeWaitlistEntry(UUID entryId, Instant end);
