@@ -22,28 +22,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Who waits for whom. A request for Ann is stopped at its last lock, which is on her account, and then a second one is sent. */
+/** Who waits for a new booking, and whom it waits for. */
 @Tag("slow")
-class HourLocksTest extends StudioFixture {
+class HourLocksTest extends LockFixture {
     private static final Client SITE = STUDIO.apiToken(STUDIO.operator, "'role': 'front_desk'");
 
-    private final Person ann = STUDIO.member("Ann");
     private final Person ben = STUDIO.member("Ben");
     private final String teacher = "'teacher': '" + UUID.randomUUID() + "'";
     private final UUID yoga = STUDIO.resource(teacher);
     private final UUID pilates = STUDIO.resource(teacher);
-
-    @AutoClose
-    private final ExecutorService threads = Executors.newCachedThreadPool();
-
-    private record Second(boolean waited, int status) {}
 
     @Test
     void one_token_books_the_next_hour_without_waiting() {
@@ -172,30 +162,6 @@ class HourLocksTest extends StudioFixture {
 
     private void assertWide(Runnable first) {
         assertThat(during(first, () -> ben.book(pilates, 60, 61))).isEqualTo(new Second(true, 201));
-    }
-
-    private Second during(Runnable forAnn, Supplier<Answer> other) {
-        return STUDIO.db
-                .transactionResult(transaction -> {
-                    transaction
-                            .dsl()
-                            .fetch(
-                                    "select 1 from member where id = ? for update",
-                                    ann.member().id());
-                    CompletableFuture<Void> first = CompletableFuture.runAsync(forAnn, threads);
-                    Eventually.until(() -> waiting() == 1);
-                    CompletableFuture<Answer> second = CompletableFuture.supplyAsync(other, threads);
-                    Eventually.until(() -> second.isDone() || waiting() == 2);
-                    boolean waited = !second.isDone();
-                    return first.thenCombine(second, (ignored, answer) -> new Second(waited, answer.status()));
-                })
-                .join();
-    }
-
-    private static int waiting() {
-        return STUDIO.column(
-                        "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
-                .size();
     }
 
     private static Answer withKey(String key, Person person, UUID resource, int hour) {

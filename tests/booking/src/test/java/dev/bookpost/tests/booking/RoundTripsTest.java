@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the round trips to the database of whole requests, including authentication and commits. */
 @Tag("slow")
@@ -56,26 +59,95 @@ class RoundTripsTest {
     }
 
     @Test
-    void a_move_takes_at_most_26() {
+    void a_move_takes_at_most_22() {
         String path = "/api/bookings/" + book(ann, yoga, FRIDAY) + "/reschedule";
         assertAtMost(
-                26,
+                22,
                 () -> ann.client()
                         .post(path, TestStudio.times(FRIDAY + WEEK, FRIDAY + WEEK + 1))
                         .expect(200));
     }
 
     @Test
-    void a_cancellation_with_a_promotion_takes_at_most_40() {
+    void a_cancellation_with_a_promotion_takes_at_most_33() {
         String path = "/api/bookings/" + fill(yoga, FRIDAY) + "/cancel";
-        assertAtMost(40, () -> ann.client().post(path, "").expect(200));
+        assertAtMost(33, () -> ann.client().post(path, "").expect(200));
         assertThat(STUDIO.useCases.bookings().upcoming(cleo.member())).hasSize(1);
     }
 
     @Test
-    void a_series_of_six_takes_at_most_80() {
+    void a_series_of_six_takes_at_most_60() {
         String body = TestStudio.request(yoga, FRIDAY, FRIDAY + 1).replace("}", ", 'weeks': 6}");
-        assertAtMost(80, () -> ann.client().post("/api/series", body).expect(201));
+        assertAtMost(60, () -> ann.client().post("/api/series", body).expect(201));
+    }
+
+    @Test
+    void no_change_or_review_takes_more_because_people_wait_for_other_sessions() {
+        addFullClass(1);
+        Map<String, Integer> few = changeBookings(FRIDAY + WEEK);
+        IntStream.range(2, 8).forEach(number -> fill(addClass(FRIDAY + 1 + number), FRIDAY + 1 + number));
+        addWaitingMembers(5);
+
+        assertThat(changeBookings(FRIDAY + 3 * WEEK)).isEqualTo(few);
+    }
+
+    @Test
+    void people_who_are_skipped_add_nothing_to_a_promotion_a_booking_or_the_review() {
+        Function<Integer, List<Integer>> measure = hour -> {
+            String first = book(ann, yoga, hour);
+            String second = book(ben, yoga, hour);
+            cleo.client()
+                    .post("/api/waitlist", TestStudio.request(yoga, hour, hour + 1))
+                    .expect(201);
+            addWaitingMembers(hour == FRIDAY ? 1 : 6);
+            STUDIO.db.execute(
+                    "update waitlist_entry set seq = default where member_id = ?",
+                    cleo.member().id());
+            return Stream.<Runnable>of(
+                            () -> STUDIO.useCases.bookings().cancel(ann.member(), UUID.fromString(first), null),
+                            () -> STUDIO.useCases.bookings().cancel(ben.member(), UUID.fromString(second), null),
+                            STUDIO.useCases.waitlists()::review,
+                            () -> book(ann, yoga, hour))
+                    .map(step -> POOL.roundTripsOf(step).size())
+                    .toList();
+        };
+
+        assertThat(measure.apply(FRIDAY)).isEqualTo(measure.apply(FRIDAY + WEEK));
+        assertThat(STUDIO.useCases.bookings().upcoming(cleo.member())).hasSize(2);
+    }
+
+    @Test
+    void a_longer_waitlist_takes_no_more_to_show() {
+        fill(yoga, FRIDAY);
+        String path = "/studio/bookings?resource=" + yoga + "&from=" + TestStudio.at(FRIDAY) + "&to="
+                + TestStudio.at(FRIDAY + 1);
+        assertNoGrowth(STUDIO.operator, path, number -> addWaitingMembers(1));
+    }
+
+    @Test
+    void a_week_with_more_private_lessons_and_moved_classes_takes_no_more() {
+        assertNoGrowth(STUDIO.operator, "/studio/week", number -> {
+            book(ann, STUDIO.resource("'capacity': 1"), 30 + number);
+            book(ann, STUDIO.resource("'capacity': 2"), 40 + number);
+            UUID moved = addClass(50 + number);
+            book(ann, moved, 50 + number);
+            String hours = "{'hours': {'wed': '%d:00-%d:00'}}".formatted(12 + number, 13 + number);
+            STUDIO.operator
+                    .client()
+                    .send("PATCH", "/api/resources/" + moved, hours)
+                    .expect(200);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'scope': 'STUDIO'}", "{'scope': 'TEACHER', 'teacher': 'Kim'}"})
+    void a_feed_of_more_classes_and_rooms_takes_no_more(String feed) {
+        String url =
+                STUDIO.operator.client().post("/api/feeds", feed).expect(201).text("url");
+        assertNoGrowth(STUDIO.operator, url.replace("https://studio.example", ""), number -> {
+            addFullClass(number);
+            book(ann, STUDIO.resource("'capacity': 1"), 30 + number);
+        });
     }
 
     @Test
@@ -171,6 +243,51 @@ class RoundTripsTest {
         int withOne = POOL.roundTripsOf(visit).size();
         IntStream.rangeClosed(2, 4).forEach(addClass);
         assertAtMost(withOne, visit);
+    }
+
+    /** Counts each kind of change to a session of yoga, and the review. */
+    private Map<String, Integer> changeBookings(int hour) {
+        Map<String, Integer> trips = new TreeMap<>();
+        BiConsumer<String, Runnable> count =
+                (name, step) -> trips.put(name, POOL.roundTripsOf(step).size());
+        String first = "/api/bookings/" + book(ann, yoga, hour);
+        String second = "/api/bookings/" + book(ben, yoga, hour);
+        Client owner = STUDIO.operator.client();
+        String times = TestStudio.times(hour, hour + 1);
+        String resource = "/api/resources/" + yoga;
+        count.accept(
+                "join",
+                () -> cleo.client()
+                        .post("/api/waitlist", TestStudio.request(yoga, hour, hour + 1))
+                        .expect(201));
+        count.accept("review", STUDIO.useCases.waitlists()::review);
+        count.accept("approve", () -> owner.post(first + "/approve", "").expect(200));
+        count.accept("accept", () -> ann.client().post(first + "/accept", "").expect(200));
+        count.accept(
+                "substitute",
+                () -> owner.send("PUT", resource + "/substitute", times.replace("}", ", 'teacher': 'Lee'}"))
+                        .expect(204));
+        count.accept("cancel", () -> ann.client().post(first + "/cancel", "").expect(200));
+        count.accept(
+                "move",
+                () -> ben.client()
+                        .post(second + "/reschedule", TestStudio.times(hour + WEEK, hour + WEEK + 1))
+                        .expect(200));
+        count.accept(
+                "cancel class",
+                () -> owner.post(resource + "/cancel", times.replace("}", ", 'reason': 'Ill'}"))
+                        .expect(200));
+        return trips;
+    }
+
+    /** Adds members without a pass to every waitlist. */
+    private static void addWaitingMembers(int count) {
+        for (int i = 0; i < count; i++) {
+            STUDIO.db.execute("""
+                    insert into waitlist_entry (id, resource_id, member_id, starts_at, ends_at)
+                    select gen_random_uuid(), resource_id, ?, starts_at, ends_at from waitlist_entry
+                    group by resource_id, starts_at, ends_at""", STUDIO.member("Waiting").member().id());
+        }
     }
 
     private Map<String, List<String>> visitPages(String booking) {

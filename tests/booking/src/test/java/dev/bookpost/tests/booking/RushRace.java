@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -55,6 +56,18 @@ public final class RushRace {
                 as 'begin perform nextval(''keyed_inserts''); return new; end';
             create trigger count_insert before insert on booking
                 for each row when (new.note = 'keyed') execute function count_insert()""";
+
+    /** Fails a cancellation that holds neither the wide lock nor the lock on its first hour. The keys are those of {@code ScheduleLocks}. */
+    private static final String CHECK_CANCELLATIONS = """
+            create function check_locks() returns trigger language plpgsql as $$ begin
+                assert exists (
+                    select from pg_locks where pid = pg_backend_pid() and locktype = 'advisory' and mode = 'ExclusiveLock'
+                      and (classid::int8, objid::int8) in ((x'62700001'::int8, 0), (x'62700002'::int8, extract(epoch from new.starts_at)::int8 / 3600))
+                ), 'cancelled without a lock on its hour';
+                return new;
+            end $$;
+            create trigger check_locks before update of status on booking
+                for each row when (new.status = 'CANCELLED' and old.status <> 'CANCELLED') execute function check_locks()""";
 
     /** A resource whose sessions start this many minutes after each full hour. */
     private record Course(String id, int minute) {}
@@ -94,6 +107,9 @@ public final class RushRace {
     }
 
     private void race(boolean isOneRelease) throws InterruptedException {
+        if (isOneRelease) {
+            db.execute(CHECK_CANCELLATIONS);
+        }
         FeedCopy copy = new FeedCopy(processes.getFirst().as(owner));
         for (int round = 0; round < 6; round++) {
             openNextNight();
@@ -109,6 +125,9 @@ public final class RushRace {
                 raceInEightTabs();
             }
             raceAgainstWaitlist(round % 2 == 0);
+            cancelAgainstMove();
+            cancelAgainstNextHour();
+            cancelAgainstOtherWaitlist();
             // No job may change a booking while the copy is compared. The lock waits for a promotion that has begun.
             db.execute("select 1 from resource order by id for no key update; delete from waitlist_entry");
             Eventually.until(() ->
@@ -258,6 +277,116 @@ public final class RushRace {
                 .extracting(Answer::status)
                 .doesNotContain(201);
         Eventually.until(() -> !column("select id from booking where member_id = ?::uuid", waiting)
+                .isEmpty());
+    }
+
+    /** The cancellation reads the old time while the move is stopped. Others then want both times. */
+    private void cancelAgainstMove() throws InterruptedException {
+        String teacher = newTeacher();
+        List<Course> rivals = List.of(addCourse(0, teacher), addCourse(30, teacher));
+        Course course = rivals.getFirst();
+        String member = addMember();
+        String waiting = addMember();
+        send(booking(member, course, 0), 0).expect(201);
+        send(new Request("wait", waiting, "POST", "/api/waitlist", wish(course, 0)), 1)
+                .expect(201);
+        Request move = change("move", course, "reschedule", time(course, 2));
+        Request cancel = change("cancel", course, "cancel", "");
+
+        List<CompletableFuture<Answer>> answers = db.transactionResult(transaction -> {
+            transaction.dsl().fetch("select 1 from member where id = ?::uuid for update", member);
+            CompletableFuture<Answer> moved = sendLater(move, 1);
+            awaitBlockedBy(transaction.dsl());
+            CompletableFuture<Answer> cancelled = sendLater(cancel, 0);
+            Eventually.until(() -> blocked() > 1);
+            return List.of(moved, cancelled);
+        });
+        wave(i -> booking(addMember(), rivals.get(i / 2 % 2), i < 4 ? 0 : 2));
+
+        assertThat(answers).extracting(answer -> answer.join().status()).containsExactly(200, 200);
+        assertBooked(waiting);
+    }
+
+    /**
+     * Someone waits for two hours, of which a cancellation frees the first. Meanwhile, a booking of the same teacher in the second hour
+     * has passed its checks, and is stopped at its insert.
+     */
+    private void cancelAgainstNextHour() {
+        String teacher = newTeacher();
+        Course course = addCourse(0, teacher);
+        Course rival = addCourse(0, teacher);
+        send(edit(course, "'lengths': [50, 110]"), 0).expect(200);
+        send(booking(addMember(), course, 0), 0).expect(201);
+        Instant start = clockChange.minus(Duration.ofHours(4));
+        String twoHours = "'resourceId': '%s', 'start': '%s', 'end': '%s'"
+                .formatted(course.id(), start, start.plus(Duration.ofMinutes(110)));
+        send(new Request("wait", addMember(), "POST", "/api/waitlist", twoHours), 1)
+                .expect(201);
+        Request cancel = change("cancel", course, "cancel", "");
+        String newcomer = addMember();
+
+        List<CompletableFuture<Answer>> answers = db.transactionResult(transaction -> {
+            transaction.dsl().fetch("select 1 from member_pass where id = ?::uuid for update", newcomer);
+            CompletableFuture<Answer> booked = sendLater(booking(newcomer, rival, 1), 1);
+            awaitBlockedBy(transaction.dsl());
+            CompletableFuture<Answer> cancelled = sendLater(cancel, 0);
+            Eventually.until(() -> cancelled.isDone() || blocked() > 1);
+            return List.of(booked, cancelled);
+        });
+
+        assertThat(answers).extracting(answer -> answer.join().status()).containsExactly(201, 200);
+        assertThat(column(VIOLATIONS)).as("used twice in the next hour").isEmpty();
+    }
+
+    /** Someone was skipped for lack of a pass, and another resource took the teacher. She has a pass when it gives him back. */
+    private void cancelAgainstOtherWaitlist() throws InterruptedException {
+        String teacher = newTeacher();
+        List<Course> rivals = List.of(addCourse(0, teacher), addCourse(30, teacher));
+        String waiting = addMember();
+        send(booking(addMember(), rivals.getFirst(), 2), 0).expect(201);
+        send(new Request("wait", waiting, "POST", "/api/waitlist", wish(rivals.getFirst(), 2)), 1)
+                .expect(201);
+        db.execute("update member_pass set revoked = true where id = ?::uuid", waiting);
+        send(change("cancel", rivals.getFirst(), "cancel", ""), 0).expect(200);
+        send(booking(addMember(), rivals.getLast(), 2), 1).expect(201);
+        db.execute("update member_pass set revoked = false where id = ?::uuid", waiting);
+        Request cancel = change("cancel", rivals.getLast(), "cancel", "");
+
+        List<Answer> answers = wave(i -> i == 0 ? cancel : booking(addMember(), rivals.get(i / 2 % 2), 2));
+
+        assertThat(answers)
+                .as("nobody overtakes the waitlist")
+                .extracting(Answer::status)
+                .doesNotContain(201);
+        assertBooked(waiting);
+    }
+
+    private void assertBooked(String member) {
+        assertThat(column("select status from booking where member_id = ?::uuid", member))
+                .as("promoted by the change that freed the seat")
+                .containsExactly("CONFIRMED");
+    }
+
+    private static String newTeacher() {
+        return "'teacher': '" + UUID.randomUUID() + "'";
+    }
+
+    private CompletableFuture<Answer> sendLater(Request request, int process) {
+        return CompletableFuture.supplyAsync(
+                () -> send(request, process), task -> Thread.ofPlatform().start(task));
+    }
+
+    /** Counts the transactions that wait for a lock. */
+    private int blocked() {
+        return column(
+                        "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
+                .size();
+    }
+
+    /** A scheduled job that waits for another one does not count. */
+    private void awaitBlockedBy(DSLContext transaction) {
+        int pid = transaction.fetchSingle("select pg_backend_pid()").get(0, Integer.class);
+        Eventually.until(() -> !column("select pid from pg_stat_activity where ? = any(pg_blocking_pids(pid))", pid)
                 .isEmpty());
     }
 
