@@ -169,7 +169,7 @@ public record Rosters(Transactions transactions, Clock clock) {
         });
         List<UUID> order = resources.stream().map(Resource::id).toList();
         appointments.sort(
-                Comparator.comparing(time -> order.indexOf(time.resource().id())));
+                Comparator.comparingInt(time -> order.indexOf(time.resource().id())));
         return appointments;
     }
 }
