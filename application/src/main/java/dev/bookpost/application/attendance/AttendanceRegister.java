@@ -14,7 +14,7 @@ import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.internal.Freed;
+import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
 import java.util.UUID;
 import java.util.function.BiFunction;

@@ -19,7 +19,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.Freed;
+import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.studio.internal.Freed;
+import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

@@ -31,7 +31,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
-import dev.bookpost.domain.studio.internal.Freed;
+import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.internal.Freed;
+import dev.bookpost.domain.waitlist.internal.Freed;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.bookpost.domain.studio.internal;
+package dev.bookpost.domain.waitlist.internal;
 
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
