@@ -3,7 +3,6 @@ package dev.bookpost.persistence.outbox;
 import static dev.bookpost.persistence.generated.Tables.*;
 import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
 import static org.jooq.impl.DSL.*;
-import static org.jooq.impl.DSL.castNull;
 
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
@@ -22,6 +21,11 @@ final class History {
 
     private History() {}
 
+    /** Leaves out the dismissal, so that a process that starts before that column's migration still writes the history. */
+    private static final Field<?>[] FROM_THE_OUTBOX = EMAIL_HISTORY.fieldStream()
+            .filter(field -> !field.equals(EMAIL_HISTORY.DISMISSED_AT))
+            .toArray(Field<?>[]::new);
+
     /** For mails that end while they may be in somebody's hands. */
     static int receive(DSLContext db, Condition which, MailState state, Reason reason) {
         Field<Boolean> mayHaveArrived = field(condition(FINISHED.UNCERTAIN).or(FINISHED.LEASE.isNotNull()));
@@ -37,12 +41,12 @@ final class History {
             Field<Integer> attempts, Field<Boolean> uncertain, Field<JSONB> log) {
         return db.with(name("finished").as(db.deleteFrom(EMAIL_OUTBOX).where(which).returning()))
                 .insertInto(EMAIL_HISTORY)
-                .columns(EMAIL_HISTORY.fields())
+                .columns(FROM_THE_OUTBOX)
                 .select(select(
                                 FINISHED.ID, FINISHED.SEQ, FINISHED.KIND, FINISHED.REFERENCE, FINISHED.GROUP_KEY,
                                 FINISHED.RECIPIENT, FINISHED.LOCALE, FINISHED.ENQUEUED_AT, FINISHED.DUE_AT,
                                 currentInstant(), attempts, uncertain, state, reason, log, FINISHED.ACT, FINISHED.TRACKING_ID,
-                                FINISHED.REFERENCE_TEXT, FINISHED.SUBJECT, castNull(EMAIL_HISTORY.DISMISSED_AT))
+                                FINISHED.REFERENCE_TEXT, FINISHED.SUBJECT)
                         .from("finished")); // as plain SQL, or a schema mapping would qualify it
     }
 }

@@ -16,11 +16,23 @@ final class PostgresScript {
             Apply it in one transaction, as the owner of the schema: psql -1 -v ON_ERROR_STOP=1 -f FILE
             If it times out because the tables are in use, apply it again. In Liquibase, set splitStatements to false.""";
 
-    /** The settings are not local, or without a transaction the tables would be created in another schema. */
+    /**
+     * A local setting outlives its statement only in a transaction. Outside one, the session becomes read-only, because a client that
+     * continues after errors would otherwise record a failed migration as applied.
+     */
     private static final String BEGINNING = """
             select pg_advisory_xact_lock(hashtext('dev.bookpost.migrations'));
             select set_config('bookpost.search_path', current_setting('search_path'), false),
-                   set_config('bookpost.lock_timeout', current_setting('lock_timeout'), false);
+                                      set_config('bookpost.lock_timeout', current_setting('lock_timeout'), false),
+                   set_config('bookpost.read_only', current_setting('default_transaction_read_only'), false),
+                   set_config('bookpost.in_transaction', 'true', true);
+            select set_config('default_transaction_read_only', 'on', false) where current_setting('bookpost.in_transaction') <> 'true';
+            do $$ begin
+                if current_setting('bookpost.in_transaction') <> 'true' then
+                    raise exception 'Apply this script in one transaction, as with psql -1';
+                end if;
+            end $$;
+
             set search_path = %s;
             set lock_timeout = '1500ms';
 
@@ -46,12 +58,16 @@ final class PostgresScript {
     private static final String END = """
 
             select set_config('search_path', current_setting('bookpost.search_path'), false),
-                   set_config('lock_timeout', current_setting('bookpost.lock_timeout'), false);
+                   set_config('lock_timeout', current_setting('bookpost.lock_timeout'), false),
+                   set_config('default_transaction_read_only', current_setting('bookpost.read_only'), false);
             """;
 
     private PostgresScript() {}
 
     static String write(DataSource database, String schema) {
+        if (!schema.matches("\\w+")) {
+            throw new IllegalArgumentException("The schema's name may have only letters, digits and underscores");
+        }
         MigrationScript script = read(database, schema);
         if (script.pending().isEmpty()) {
             return "";
@@ -84,6 +100,7 @@ final class PostgresScript {
 
     private static List<String> grants(String schema) {
         return List.of(
+                "If that schema has other tables too, name only the outbox's.",
                 "grant usage on schema " + schema + " to APP_USER;",
                 "grant select, insert, update, delete on all tables in schema " + schema + " to APP_USER;",
                 "alter default privileges in schema " + schema

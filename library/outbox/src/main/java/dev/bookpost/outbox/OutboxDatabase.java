@@ -90,6 +90,7 @@ record OutboxDatabase(DataSource dataSource, String schema) {
             if (migrate || e instanceof UnsupportedDatabaseException) {
                 throw e;
             }
+            SqlFirewall.failIfRejected(e);
             LoggerFactory.getLogger(OutboxDatabase.class)
                     .warn("Starting without checking the database: {}", e.getMessage());
             // Every store needs much the same classes of jOOQ, and creating one does not connect.

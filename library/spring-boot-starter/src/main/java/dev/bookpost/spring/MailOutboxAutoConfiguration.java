@@ -169,7 +169,7 @@ public class MailOutboxAutoConfiguration {
         } else if (!builder.isMigrated()) {
             migrations.run(); // one of them may be the outbox's script
             if (!builder.isMigrated()) {
-                throw PendingMigrations.refuse(builder, properties, migrations.isPostgres());
+                throw PendingMigrations.writeOrExplain(builder, properties, migrations.isPostgres());
             }
         }
         return builder.build();

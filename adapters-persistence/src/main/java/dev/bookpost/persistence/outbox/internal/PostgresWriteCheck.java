@@ -41,7 +41,7 @@ public final class PostgresWriteCheck {
         String missing;
         try {
             missing = Autocommit.call(database, connection -> {
-                String privileges = findMissing(connection, schema);
+                String privileges = findMissingIfAllowed(connection, schema);
                 if (privileges.isEmpty()) {
                     // A migration may have locked the table, and a start does not wait for that.
                     JdbcTransactions.forDispatcher(database, schema)
@@ -60,6 +60,16 @@ public final class PostgresWriteCheck {
         if (!missing.isEmpty()) {
             throw new IllegalStateException("The outbox's role lacks " + missing
                     + ". Grant SELECT, INSERT, UPDATE and DELETE on the outbox's tables");
+        }
+    }
+
+    /** A firewall may reject this query, and still let the dispatcher work. */
+    private static String findMissingIfAllowed(Connection connection, @Nullable String schema) throws SQLException {
+        try {
+            return findMissing(connection, schema);
+        } catch (SQLException e) {
+            SqlFirewall.rethrowUnlessRejected(e);
+            return "";
         }
     }
 

@@ -17,7 +17,8 @@ public final class SqlFirewall {
     /** MySQL's errors for bad syntax and for a command that is not allowed. Proxies also use them. */
     private static final Set<Integer> MYSQL_REJECTIONS = Set.of(1064, 1148);
 
-    private static final String DRUID_ADVICE = "Druid's wall filter rejects the outbox's SQL. Under"
+    private static final String DRUID_ADVICE = "Druid's wall filter rejects the outbox's SQL. Set"
+            + " spring.datasource.druid.filter.wall.enabled=true, without which Druid ignores the following. Under"
             + " spring.datasource.druid.filter.wall.config, or in your WallConfig, set strict-syntax-check=false,"
             + " none-base-statement-allow=true, comment-allow=true and condition-and-alway-false-allow=true. On PostgreSQL, also set"
             + " multi-statement-allow=true and function-check=false. See docs/spring.md#druids-wall-filter.";
@@ -41,6 +42,13 @@ public final class SqlFirewall {
         explain(failure).ifPresent(explanation -> {
             throw new IllegalStateException(explanation, failure);
         });
+    }
+
+    /** Ignores a rejection, and throws any other failure. */
+    public static void rethrowUnlessRejected(SQLException failure) throws SQLException {
+        if (explain(failure).isEmpty()) {
+            throw failure;
+        }
     }
 
     private static boolean isFromDruid(SQLException error) {

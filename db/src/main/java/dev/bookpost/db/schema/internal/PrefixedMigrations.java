@@ -234,6 +234,7 @@ public final class PrefixedMigrations {
                 + (isH2 ? H2_BEGINNING : MYSQL_BEGINNING)
                         .formatted(script.hasStartingVersion(history), script.wrongVersion())
                 + script.migrations(file -> folder().read(file).replace("${prefix}", prefix))
+                + (isH2 ? "" : "\nstart transaction;\n")
                 + script.recordInHistory(history)
                 + (isH2 ? "" : MYSQL_END);
     }

@@ -118,6 +118,18 @@ public abstract class MigrationScriptContract {
         assertThat(other.schema()).isEqualTo(before);
     }
 
+    /** Only PostgreSQL has transactions for DDL, so only its test calls this. */
+    protected void assertChangesNothingOutsideATransaction(int format, String psqlOptions) throws Exception {
+        ScriptDatabase database = open(format);
+        String script = MailOutbox.builder(database.admin()).migrationSql();
+        List<String> before = database.schema();
+
+        assertThat(database.applyWithClient(script, psqlOptions).output()).contains("in one transaction");
+
+        assertThat(database.schema()).isEqualTo(before);
+        assertThat(MailOutbox.builder(database.admin()).migrationSql()).isEqualTo(script);
+    }
+
     @Test
     void the_schema_option_is_followed_and_the_session_is_left_as_it_was() throws SQLException {
         ScriptDatabase database = open(0);

@@ -82,12 +82,17 @@ final class ScriptDatabase implements AutoCloseable {
 
     /** Uses the command that the script's first comment names. */
     Shell.Result applyWithClient(String script) throws IOException, InterruptedException {
+        return applyWithClient(script, "-1 -v ON_ERROR_STOP=1");
+    }
+
+    Shell.Result applyWithClient(String script, String psqlOptions) throws IOException, InterruptedException {
+
         Files.writeString(folder.resolve("script.sql"), script);
         UriComponents parts = UriComponentsBuilder.fromUriString(url.substring("jdbc:".length()))
                 .build();
         String password = requireNonNullElse(parts.getQueryParams().getFirst("password"), "");
         String command = isPostgres
-                ? "psql -X -h $0 -p $1 -U $2 -d $3 -1 -v ON_ERROR_STOP=1 -f script.sql"
+                ? "psql -X -h $0 -p $1 -U $2 -d $3 " + psqlOptions + " -f script.sql"
                 : "mariadb --no-defaults --protocol=tcp -h $0 -P $1 -u $2 $3 < script.sql";
         return new Shell(folder, Map.of("PGPASSWORD", password, "MYSQL_PWD", password))
                 .run(

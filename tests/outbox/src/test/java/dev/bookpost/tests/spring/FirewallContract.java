@@ -195,6 +195,18 @@ public abstract class FirewallContract {
         }
     }
 
+    @Test
+    void a_firewall_that_rejects_only_the_check_of_privileges_does_not_stop_the_start() throws SQLException {
+        Map<String, String> settings = new HashMap<>(remedy());
+        settings.put("select-all-column-allow", "false");
+        createTables();
+
+        try (DruidDataSource pool = druid(settings);
+                JdbcMailOutbox outbox = builder(pool).skipMigrations().open()) {
+            assertThat(outbox.isRunning()).isTrue();
+        }
+    }
+
     private MailOutboxBuilder builder(DataSource pool) {
         return MailOutbox.builder(pool).gateway(gateway).from("hello@shop.example");
     }

@@ -13,11 +13,15 @@ import dev.bookpost.spring.TransactionalOutbox;
 import dev.bookpost.testkit.RecordingGateway;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.smtp.MockProvider;
+import dev.bookpost.tests.store.StoreFixture;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.InputStream;
 import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -395,7 +399,7 @@ class SpringSendersTest extends SpringHost {
 
     /** Unlike a mock, Mockito's spy has the class and the settings of the real sender. */
     @ParameterizedTest
-    @ValueSource(strings = {"mail-sender=true", "mail-sender=false", "mail-sender-bean=own"})
+    @ValueSource(strings = {"mail-sender=true", "mail-sender-bean=own"})
     void a_spied_sender_is_left_alone(String property) {
         JavaMailSenderImpl spy = Mockito.spy(sender(provider));
         start(pool, bean("own", spy), "bookpost.outbox." + property);
@@ -407,6 +411,22 @@ class SpringSendersTest extends SpringHost {
 
         Mockito.verify(bean).send(message(ANN));
         assertThat(provider.recipients()).containsExactly(ANN);
+    }
+
+    @Test
+    void a_spied_sender_that_is_not_to_be_replaced_still_gives_the_outbox_its_server() throws SQLException {
+        usesMailProperties = false;
+        JavaMailSenderImpl spy = Mockito.spy(sender(provider));
+        start(pool, bean("own", spy), "bookpost.outbox.mail-sender=false");
+
+        try (Connection connection = Jdbc.begin(pool)) {
+            context.getBean(MailOutbox.class)
+                    .enqueue(connection, StoreFixture.welcome(ANN).from("hello@shop.example"));
+            connection.commit();
+        }
+
+        awaitAccepted(1);
+        assertThat(context.getBean("own")).isSameAs(spy);
     }
 
     @Test

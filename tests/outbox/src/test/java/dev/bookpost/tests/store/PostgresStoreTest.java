@@ -3,10 +3,15 @@ package dev.bookpost.tests.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.db.schema.internal.MigrationFolder;
+import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.alerts.LossContract;
 import dev.bookpost.tests.blame.OutageContract;
+import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.operations.CaptureContract;
 import dev.bookpost.tests.operations.ConsoleContract;
@@ -24,11 +29,16 @@ import dev.bookpost.tests.spring.StarterSchemaContract;
 import dev.bookpost.tests.upgrade.ReleasedDatabase;
 import jakarta.mail.internet.MimeMessage;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The contracts hold on PostgreSQL, so they describe the library and not one store. */
 class PostgresStoreTest {
@@ -73,6 +83,30 @@ class PostgresStoreTest {
                             ? Sql.emptyDatabase()
                             : ReleasedDatabase.valueOf("LIBRARY_" + format).load())
                     .url();
+        }
+
+        @ParameterizedTest
+        @CsvSource({"0, -q", "8, -q", "8, -v ON_ERROR_STOP=1"})
+        void outside_a_transaction_the_script_changes_nothing(int format, String psqlOptions) throws Exception {
+            assertChangesNothingOutsideATransaction(format, psqlOptions);
+        }
+
+        @Test
+        void an_outbox_that_starts_before_the_script_is_applied_still_writes_the_history() throws SQLException {
+            DataSource database = new DriverManagerDataSource(load(9));
+            try (JdbcMailOutbox outbox = MailOutbox.builder(database)
+                            .gateway(new FakeGateway())
+                            .from("hello@shop.example")
+                            .skipMigrations()
+                            .open();
+                    Connection connection = Jdbc.begin(database)) {
+                UUID id = outbox.enqueue(connection, StoreFixture.welcome("new@mail.example"));
+                connection.commit();
+
+                Eventually.until(
+                        () -> Jdbc.query(database, "select state from bookpost.email_history where id = '" + id + "'")
+                                .contains("SENT"));
+            }
         }
     }
 

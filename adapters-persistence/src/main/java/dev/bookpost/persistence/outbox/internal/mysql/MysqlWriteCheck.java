@@ -37,9 +37,8 @@ public final class MysqlWriteCheck {
                     statement.execute("savepoint bookpost_check");
                     statement.execute(
                             "select id from " + tables.getFirst() + " where id is null for update skip locked");
-                    for (String table : tables) {
-                        tryWrites(statement, table);
-                    }
+                    tryWritesIfAllowed(statement, tables);
+
                     transaction.commit();
                     return true;
                 }
@@ -51,6 +50,17 @@ public final class MysqlWriteCheck {
                         "The outbox cannot write to its tables: " + e.getMessage() + ". " + FIXES.get(e.getErrorCode()),
                         e);
             }
+        }
+    }
+
+    /** A firewall may reject these statements, and still let the dispatcher work. */
+    private static void tryWritesIfAllowed(Statement statement, List<String> tables) throws SQLException {
+        try {
+            for (String table : tables) {
+                tryWrites(statement, table);
+            }
+        } catch (SQLException e) {
+            SqlFirewall.rethrowUnlessRejected(e);
         }
     }
 

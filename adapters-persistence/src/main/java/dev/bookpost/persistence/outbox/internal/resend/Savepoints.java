@@ -28,7 +28,7 @@ final class Savepoints {
 
     private Savepoints() {}
 
-    /** Undoes the work if it fails, and returns the error. It throws only if the whole transaction is lost, as in a deadlock on MySQL. */
+    /** Undoes the work if it fails, or with older drivers only its failed statement, and returns the error. It throws only if the whole transaction is lost, as in a deadlock on MySQL. */
     static Optional<DataAccessException> attempt(DSLContext db, Runnable work) {
         db.execute("savepoint bookpost_kept");
         try {

@@ -19,7 +19,7 @@ public final class PendingMigrations {
     private PendingMigrations() {}
 
     /** Returns the failure to throw. With {@code migration-script}, it first writes the SQL to that file. */
-    public static OutboxSetupException refuse(
+    public static OutboxSetupException writeOrExplain(
             MailOutboxBuilder builder, OutboxProperties properties, boolean isPostgres) {
         String file = properties.migrationScript();
         if (file != null && !file.isBlank()) {
@@ -50,6 +50,7 @@ public final class PendingMigrations {
         }
         return new OutboxSetupException(
                 "The outbox has pending migrations. Their SQL was written to " + file + ".",
-                "Apply that script and the grants in its first comment, and then start the application again.");
+                "Apply that script and the grants in its first comment, and then start the application again. If you have already applied it, "
+                        + GRANTS);
     }
 }

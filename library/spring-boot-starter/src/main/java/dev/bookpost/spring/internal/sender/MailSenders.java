@@ -91,7 +91,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
     }
 
     private boolean isToReplace(String name, JavaMailSender sender) {
-        if (!replacesSender || !beans.containsBean(name) || name.startsWith("scopedTarget.") || isMock(sender)) {
+        if (!replacesSender || !beans.containsBean(name) || name.startsWith("scopedTarget.") || isLeftAlone(sender)) {
             return false;
         }
         return chosenName == null ? isStandard(sender) || !delegatesToWrapped(name) : chosenName.equals(name);
@@ -110,9 +110,9 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
         return beans.containsBean(name) && beans.isSingleton(name);
     }
 
-    /** Users' tests replace the sender with a Mockito mock or spy, and verify the calls that it gets. */
-    private static boolean isMock(Object sender) {
-        return isKnownToMockito(sender)
+    /** Users' tests replace the sender with a Mockito mock or spy, and verify the calls that it gets. A spy that would not be replaced anyway still gives the outbox its mail server. */
+    private boolean isLeftAlone(Object sender) {
+        return (replacesSender && isKnownToMockito(sender))
                 || sender.getClass().getName().contains("$MockitoMock$")
                 || (sender instanceof JavaMailSenderImpl standard && Objects.isNull(standard.getSession()));
     }
@@ -159,7 +159,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
         Map<String, JavaMailSender> all = senders();
         if (chosenName != null) {
             if (all.containsKey(chosenName)) {
-                return isMock(all.get(chosenName)) ? Optional.empty() : Optional.of(chosenName);
+                return isLeftAlone(all.get(chosenName)) ? Optional.empty() : Optional.of(chosenName);
             }
             throw new OutboxSetupException(
                     "There is no JavaMailSender bean named '" + chosenName + "'. The mail senders are " + all.keySet()
@@ -170,7 +170,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
                 .filter(name -> replacesSender
                         ? wrapped.containsKey(name)
                         : all.get(name) instanceof JavaMailSenderImpl sender
-                                && !isMock(sender)
+                                && !isLeftAlone(sender)
                                 && isFor(sender, configuredHost))
                 .toList();
         if (candidates.size() > 1) {

@@ -101,19 +101,19 @@ public final class OutboxConnections implements AutoCloseable {
     Connection getConnection() throws SQLException {
         DataSource target = primaryOrCallersTarget();
         Connection connection = borrow(target);
-        if (!sendsFromPrimaryOnly || urlsOf(target).contains(urlOrClose(connection))) {
+        if (!sendsFromPrimaryOnly || urlsOf(target).contains(urlOf(connection))) {
             return connection;
         }
         connection.close();
         return OwnConnections.onNewThread(() -> {
             Connection unrouted = borrow(target);
-            urlsOf(target)
-                    .add(urlOrClose(unrouted)); // which also makes a lazy proxy choose its database on this thread
+            urlsOf(target).add(urlOf(unrouted)); // which also makes a lazy proxy choose its database on this thread
             return unrouted;
         });
     }
 
-    private static String urlOrClose(Connection connection) throws SQLException {
+    /** Closes the connection if that fails. */
+    private static String urlOf(Connection connection) throws SQLException {
         try {
             return connection.getMetaData().getURL();
         } catch (SQLException | RuntimeException e) {

@@ -96,7 +96,6 @@ final class SparePools implements AutoCloseable {
         config.setPoolName("bookpost-spare");
         config.setDataSource(new UnchangedPool(dataSource));
         config.setMaximumPoolSize(1);
-        config.setMaxLifetime(0); // a full pool would give the retired connection to someone else
 
         config.setInitializationFailTimeout(0); // connects at once, but also starts without the database
         return new HikariDataSource(config);
