@@ -163,7 +163,7 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
 
     @Internal
     @Override
-    public Page<Booking> listAtLeast(Set<UUID> resourceIds, Slot period, Page.Request request) {
+    public Page<Booking> listIncluding(Set<UUID> resourceIds, Slot period, Page.Request request) {
         return list(matches(resourceIds, period), request);
     }
 

@@ -96,7 +96,7 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
                 .bind(RESOURCE_IDS, resourceIds.toArray(UUID[]::new))
                 .bind(BOOKING_IDS, freed.bookingIds().toArray(UUID[]::new))
                 .bind(STARTS, seconds(freed.periods(), Slot::start))
-                .bind(ENDS, seconds(freed.periods(), Slot::end))
+                .bind(ENDS, seconds(freed.periods(), period -> period.end().plusNanos(999_999_999))) // rounds up
                 .fetch(JooqWaitlistRepository::readEntry);
     }
 

@@ -44,7 +44,7 @@ public final class BookingLocks {
     private final Set<UUID> entryIds = new HashSet<>();
     private final Set<UUID> admitted = new HashSet<>();
     private boolean coversAllEntries;
-    private @Nullable Slot onlyDuring;
+    private @Nullable Slot lockedPeriod;
     private String closingReason = "";
 
     BookingLocks(Transaction tx, BookingLifecycle lifecycle) {
@@ -69,14 +69,14 @@ public final class BookingLocks {
             throw Refusal.notFound();
         }
         if (resource(id).requirements().isShared()) {
-            onlyDuring = resource(id).rules().withBreak(slot);
+            lockedPeriod = resource(id).rules().withBreak(slot);
         }
     }
 
     /** Returns the period for which teachers and rooms are locked, if these are hour locks. */
     @Internal
-    public Optional<Slot> onlyDuring() {
-        return Optional.ofNullable(onlyDuring);
+    public Optional<Slot> lockedPeriod() {
+        return Optional.ofNullable(lockedPeriod);
     }
 
     void lockMembers(Stream<UUID> ids) {
@@ -113,11 +113,11 @@ public final class BookingLocks {
 
     /** Notes that the member's next booking was found to overtake nobody, and that its waitlist entry has been removed. */
     @Internal
-    public void admit(UUID memberId) {
+    public void markAdmitted(UUID memberId) {
         admitted.add(memberId);
     }
 
-    /** Whether the member was {@linkplain #admit admitted}. Each admission counts once. */
+    /** Whether the member was {@linkplain #markAdmitted admitted}. Each admission counts once. */
     @Internal
     public boolean useAdmission(UUID memberId) {
         return admitted.remove(memberId);

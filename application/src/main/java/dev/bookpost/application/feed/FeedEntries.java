@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,18 +48,12 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
     /** Returns one event for each class, and one for each other booking. */
     Stream<CalendarEntry> ofStudio(Transaction tx, List<Resource> resources) {
         Classes all = readClasses(tx, resources.stream());
-        Set<UUID> others = resources.stream()
-                .filter(resource -> !resource.isClass())
-                .map(Resource::id)
-                .collect(Collectors.toSet());
         Filter whole = new Filter(null, null, null, period.start(), period.end());
         return Stream.concat(
                 resources.stream()
                         .filter(Resource::isClass)
                         .flatMap(resource -> classes(all, resource, whole, slot -> true)),
-                visits((inner, request) -> inner.bookings().listAtLeast(others, period, request))
-                        .filter(visit -> others.contains(visit.resource().id()))
-                        .map(this::entry));
+                visitsOutsideClasses(resources).map(this::entry));
     }
 
     /** Returns one event for each booking of a member. */
@@ -71,26 +66,38 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
     Stream<CalendarEntry> ofTeacher(
             Transaction tx, String teacher, List<Resource> resources, List<Substitution> substitutions) {
         SharedSchedule schedule = new SharedSchedule(List.of(), Map.of(), substitutions);
-        Classes all = readClasses(
-                tx,
-                resources.stream()
-                        .filter(resource -> periodsOf(teacher, resource, substitutions)
-                                .findAny()
-                                .isPresent()));
-        return resources.stream().flatMap(resource -> {
-            Predicate<Slot> teaches =
-                    slot -> schedule.teacherAt(resource, slot.start()).equalsIgnoreCase(teacher);
-            return periodsOf(teacher, resource, substitutions).flatMap(span -> {
-                Predicate<Slot> wanted =
-                        teaches.and(slot -> span.equals(period) || !slot.start().isBefore(span.start()));
-                Filter filter = new Filter(null, resource.id(), null, span.start(), span.end());
-                return resource.isClass()
-                        ? classes(all, resource, filter, wanted.and(span::overlaps))
-                        : visits(filter)
-                                .filter(visit -> wanted.test(visit.booking().slot()))
-                                .map(this::entry);
-            });
-        });
+        List<Resource> taught = resources.stream()
+                .filter(resource ->
+                        periodsOf(teacher, resource, substitutions).findAny().isPresent())
+                .toList();
+        BiPredicate<Resource, Slot> teaches =
+                (resource, slot) -> schedule.teacherAt(resource, slot.start()).equalsIgnoreCase(teacher);
+        Classes all = readClasses(tx, taught.stream());
+        return Stream.concat(
+                taught.stream()
+                        .filter(Resource::isClass)
+                        .flatMap(resource -> periodsOf(teacher, resource, substitutions)
+                                .flatMap(span -> classes(
+                                        all,
+                                        resource,
+                                        new Filter(null, resource.id(), null, span.start(), span.end()),
+                                        slot -> teaches.test(resource, slot)
+                                                && span.overlaps(slot)
+                                                && (span.equals(period)
+                                                        || !slot.start().isBefore(span.start()))))),
+                visitsOutsideClasses(taught)
+                        .filter(visit ->
+                                teaches.test(visit.resource(), visit.booking().slot()))
+                        .map(this::entry));
+    }
+
+    private Stream<Visit> visitsOutsideClasses(List<Resource> resources) {
+        Set<UUID> ids = resources.stream()
+                .filter(resource -> !resource.isClass())
+                .map(Resource::id)
+                .collect(Collectors.toSet());
+        return visits((tx, request) -> tx.bookings().listIncluding(ids, period, request))
+                .filter(visit -> ids.contains(visit.resource().id()));
     }
 
     /** Returns when someone may be teaching a resource: always if it is theirs, or else when they substitute. */

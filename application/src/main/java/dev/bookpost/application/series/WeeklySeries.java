@@ -119,7 +119,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
             Occupancy occupancy = seats.occupancy(first.resourceId(), slot);
             Optional<Code> objection =
                     skippedByClockChange ? Optional.of(Code.OFF_GRID) : seats.objectionTo(request, occupancy, upcoming);
-            if (objection.isPresent() || !WaitlistPriority.admit(locks, request, occupancy)) {
+            if (objection.isPresent() || !WaitlistPriority.admit(locks, request, occupancy, Set.of())) {
                 conflicts.add(new Conflict(start.toLocalDate(), slot, objection.orElse(Code.SLOT_TAKEN)));
             } else {
                 BookingState state = seats.initialState(first.actor(), first.resourceId(), slot);

@@ -64,6 +64,12 @@ final class Prospects {
                 .isEmpty();
     }
 
+    /** Returns new prospects for the rest of the line. A promotion frees no seat, so those that were taken are not read again. */
+    Prospects afterPromotion(List<Waiting> rest) {
+        return new Prospects(
+                facts, lifecycle, rest.stream().filter(this::isFree).toList());
+    }
+
     /** Returns what is taken at the entry's time, for booking it. */
     Occupancy occupancy(Waiting waiting) {
         return occupancies.computeIfAbsent(

@@ -19,6 +19,7 @@ import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -41,7 +42,7 @@ public record WaitlistPriority() implements BookingListener {
         if (takesSeat && !locks.useAdmission(booking.memberId())) {
             WantedSeat seat = new WantedSeat(
                     booking.id(), booking.memberId(), locks.resource(booking.resourceId()), booking.slot());
-            if (!leaveLine(locks, seat, () -> locks.facts().occupancy(seat.resource(), seat.slot()))) {
+            if (!tryClaimSeat(locks, seat, () -> locks.facts().occupancy(seat.resource(), seat.slot()), Set.of())) {
                 throw Refusal.because(Code.SLOT_TAKEN, "fault.waitlist.reserved");
             }
         }
@@ -51,19 +52,25 @@ public record WaitlistPriority() implements BookingListener {
     /**
      * Does the work of {@link #beforeWrite} for a booking that is written next, but returns false instead of refusing. The booking is not
      * checked again: someone who is not locked can become eligible at any moment, and a refusal would undo the caller's other changes.
+     *
+     * @param passedOver the entries that have just been refused, because they must give way themselves
      */
     @Internal
-    public static boolean admit(BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy) {
-        boolean isNext = leaveLine(locks, WantedSeat.of(locks, request), () -> occupancy);
+    public static boolean admit(
+            BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy, Set<UUID> passedOver) {
+        boolean isNext = tryClaimSeat(locks, WantedSeat.of(locks, request), () -> occupancy, passedOver);
         if (isNext) {
-            locks.admit(request.memberId());
+            locks.markAdmitted(request.memberId());
         }
         return isNext;
     }
 
     /** Removes the member's own entry for the seat. Returns false if the seat is reserved for someone else. */
-    private static boolean leaveLine(BookingLocks locks, WantedSeat seat, Supplier<Occupancy> occupancy) {
-        List<Waiting> entries = overlapping(locks, seat);
+    private static boolean tryClaimSeat(
+            BookingLocks locks, WantedSeat seat, Supplier<Occupancy> occupancy, Set<UUID> passedOver) {
+        List<Waiting> entries = overlapping(locks, seat).stream()
+                .filter(waiting -> !passedOver.contains(waiting.entry().id()))
+                .toList();
         if (isReserved(locks, seat, entries, occupancy)) {
             return false;
         }

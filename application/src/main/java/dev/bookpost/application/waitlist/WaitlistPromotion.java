@@ -35,6 +35,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -58,7 +59,7 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
     public List<WaitlistEntry> entriesToLock(BookingLocks locks, List<UUID> memberIds, Freed freed) {
         Set<UUID> locked = locks.resourceIds();
         List<WaitlistEntry> entries = waitlist(locks).waitingFor(freed, locked);
-        locks.onlyDuring().ifPresent(period -> new PromotionReach(locks, period).check(entries, memberIds));
+        locks.lockedPeriod().ifPresent(period -> new PromotionReach(locks, period).check(entries, memberIds));
         return entries.stream()
                 .filter(entry -> locked.contains(entry.resourceId()))
                 .toList();
@@ -105,10 +106,16 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
     public void onAvailabilityChanged(BookingLocks locks) {
         List<Waiting> line = endOutdated(locks);
         Prospects prospects = new Prospects(locks.facts(), locks.lifecycle(), line);
+        Set<UUID> passedOver = new HashSet<>();
         for (int i = 0; i < line.size(); i++) {
             Waiting next = line.get(i);
-            if (prospects.canTakeSeat(next) && promote(next.entry(), prospects.occupancy(next), locks)) {
-                prospects = new Prospects(locks.facts(), locks.lifecycle(), line.subList(i + 1, line.size()));
+            if (!prospects.canTakeSeat(next)) {
+                continue;
+            }
+            if (promote(next.entry(), prospects.occupancy(next), locks, passedOver)) {
+                prospects = prospects.afterPromotion(line.subList(i + 1, line.size()));
+            } else {
+                passedOver.add(next.entry().id());
             }
         }
     }
@@ -138,13 +145,13 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
     }
 
     /** Returns false if the seat belongs to someone further ahead whom these locks do not cover. */
-    private boolean promote(WaitlistEntry entry, Occupancy occupancy, BookingLocks locks) {
+    private boolean promote(WaitlistEntry entry, Occupancy occupancy, BookingLocks locks, Set<UUID> passedOver) {
         Seats seats = locks.seats();
         Member member = locks.member(entry.memberId());
         // Staff who are waiting follow the same rules as members.
         Seats.SeatRequest request = new Seats.SeatRequest(
                 member.withRole(Role.MEMBER), member.id(), entry.resourceId(), entry.slot(), BookingWindow.ENFORCED);
-        if (!WaitlistPriority.admit(locks, request, occupancy)) {
+        if (!WaitlistPriority.admit(locks, request, occupancy, passedOver)) {
             return false;
         }
         Resource resource = locks.resource(entry.resourceId());

@@ -38,6 +38,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -227,17 +228,19 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
      */
     public void review() {
         BookingLifecycle lifecycle = approvals.lifecycle();
+        List<Waiting> due = transactions.call(this::entriesToReview);
+        Freed times = Freed.during(due.stream().map(Waiting::period).distinct().toList());
         // The resources with a teacher or room are locked together, and their entries keep one order.
-        Map<Optional<UUID>, List<Waiting>> byLock = transactions.call(this::entriesToReview).stream()
-                .collect(Collectors.groupingBy(waiting -> Optional.of(waiting.resource())
-                        .filter(resource -> !resource.requirements().isShared())
-                        .map(Resource::id)));
-        for (List<Waiting> due : byLock.values()) {
-            UUID resourceId = due.getFirst().resource().id();
-            Freed times =
-                    Freed.during(due.stream().map(Waiting::period).distinct().toList());
-            transactions.run(
-                    tx -> lifecycle.availabilityChanged(lifecycle.lockToChange(tx, resourceId, List.of(), times)));
+        Set<UUID> reviewed = new HashSet<>();
+        for (Waiting waiting : due) {
+            if (!reviewed.contains(waiting.resource().id())) {
+                reviewed.addAll(transactions.call(tx -> {
+                    BookingLocks locks =
+                            lifecycle.lockToChange(tx, waiting.resource().id(), List.of(), times);
+                    lifecycle.availabilityChanged(locks);
+                    return locks.resourceIds();
+                }));
+            }
         }
     }
 

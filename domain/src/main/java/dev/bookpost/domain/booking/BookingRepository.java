@@ -182,7 +182,7 @@ public interface BookingRepository {
 
     /** Like {@link #list}, for a period, but it may leave out the bookings of all other resources than these. */
     @Internal
-    default Page<Booking> listAtLeast(Set<UUID> resourceIds, Slot period, Page.Request request) {
+    default Page<Booking> listIncluding(Set<UUID> resourceIds, Slot period, Page.Request request) {
         return list(new Filter(null, null, null, period.start(), period.end()), request);
     }
 }

@@ -147,6 +147,7 @@ class RoundTripsTest {
         assertNoGrowth(STUDIO.operator, url.replace("https://studio.example", ""), number -> {
             addFullClass(number);
             book(ann, STUDIO.resource("'capacity': 1"), 30 + number);
+            book(ann, STUDIO.resource("'capacity': 1, 'teacher': 'Kim'"), 200 + number);
         });
     }
 

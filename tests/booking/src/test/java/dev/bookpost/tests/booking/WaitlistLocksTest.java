@@ -165,6 +165,23 @@ class WaitlistLocksTest extends LockFixture {
     }
 
     @Test
+    void someone_who_must_give_way_to_the_review_does_not_hold_up_the_next_in_line() {
+        String booking = book(ann, yoga, 41);
+        String other = book(STUDIO.operator, yoga, 40);
+        join(cleo, yoga, 40).expect(201);
+        ben.client().post("/api/waitlist", TestStudio.request(yoga, 40, 42)).expect(201);
+        Person dan = STUDIO.member("Dan");
+        join(dan, yoga, 41).expect(201);
+        edit(yoga, "'requiresPass': true");
+        act(STUDIO.operator, other, "cancel").expect(200);
+        List.of(cleo, ben, dan).forEach(member -> issue(member, "'visits': 1"));
+
+        act(ann, booking, "cancel").expect(200);
+
+        assertThat(bookings(dan, "status")).containsExactly("CONFIRMED");
+    }
+
+    @Test
     void a_cancellation_starts_again_if_its_booking_was_moved_while_it_waited() {
         String booking = book(ann, yoga, 40);
 
