@@ -144,7 +144,7 @@ class ProviderServiceTest {
         assertThat(RESEND.event(Event.FAILED, awaitSent(RESEND, address, 1)).postTo(NOBODY.url()))
                 .isEqualTo(200);
         assertThat(latestTo(address).path("providerFailure").asText()).isNotEmpty();
-        assertThat(page(OPERATOR, "/console/mails?q=" + address)).contains("Not delivered");
+        assertThat(page(OPERATOR, "/console/mails?q=" + address)).contains("Not sent");
         assertThat(page(OPERATOR, "/console")).contains("The provider did not send it");
     }
 
