@@ -221,6 +221,9 @@ public final class PrefixedMigrations {
 
     /** Returns the SQL that {@link #migrate} would run, or an empty string. It changes nothing. */
     public String sql() {
+        if (matchesHistory()) {
+            return ""; // without Flyway, which can keep its connection after a failed statement
+        }
         MigrationScript script = MigrationScript.of(folder(), flyway().info());
         if (script.pending().isEmpty()) {
             return "";
