@@ -40,11 +40,6 @@ public final class Migrator {
         warnAboutOtherRoles(database, schema);
     }
 
-    /** Returns the SQL that {@link #migrateOutbox} would run, or an empty string. It changes nothing. */
-    public static String outboxSql(DataSource database, String schema) {
-        return PostgresScript.write(database, schema);
-    }
-
     /** Lets the role of {@code user} read and write the outbox's tables, but no others in their schema. */
     public static void grantOutbox(DataSource owner, DataSource user, String schema) {
         run(owner, transaction -> {

@@ -1,12 +1,11 @@
 package dev.bookpost.db.schema;
 
-import dev.bookpost.db.schema.internal.FlywayLog;
 import dev.bookpost.db.schema.internal.MigrationFolder;
+import dev.bookpost.db.schema.internal.PostgresMigrations;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,8 +20,6 @@ public enum SchemaPart {
     OUTBOX,
     BOOKPOST,
     SAMPLE;
-
-    private static final String FIRST_OUTBOX_SCRIPT = "V1__outbox.sql";
 
     /** Returns the name of the folder under {@code db/}. */
     public String folder() {
@@ -67,26 +64,20 @@ public enum SchemaPart {
     /** Applies the pending migrations up to and including the given version. */
     public void migrateTo(MaintenanceTransaction transaction, String version) throws SQLException {
         if (this != SAMPLE && version(transaction).isEmpty()) {
+            // The first scripts are released, so their checksums cannot change. Flyway records them as they are, and
+            // they run with corrections.
             if (this == OUTBOX && transaction.hasTable(historyTable()) && transaction.hasTable("outbox_control")) {
                 throw new SQLException("The outbox's tables exist, but their migration history was emptied. Exclude "
                         + historyTable() + " from test cleaners. If the emails are not needed, drop the schema.");
             }
             RequiredPrivileges.toCreateTables(transaction);
             flyway(transaction).target("1").skipExecutingMigrations(true).load().migrate();
-            transaction.execute(this == OUTBOX ? outboxScript(FIRST_OUTBOX_SCRIPT) : firstBookingScript(transaction));
+            transaction.execute(
+                    this == OUTBOX
+                            ? PostgresMigrations.outboxScript(PostgresMigrations.FIRST_OUTBOX_SCRIPT)
+                            : firstBookingScript(transaction));
         }
         flyway(transaction).target(version).load().migrate();
-    }
-
-    // The first two scripts are released, so their checksums cannot change. Flyway records them as they are, and they
-    // run with the corrections below.
-
-    /** Returns a script as it runs. The first one loses its ALTER ROLE, which would impose our timeout on every user of the role. */
-    static String outboxScript(String file) {
-        String script = MigrationFolder.POSTGRESQL.read(file);
-        return file.equals(FIRST_OUTBOX_SCRIPT)
-                ? script.replaceFirst("(?s)-- A frozen process.*?end \\$\\$;\\s*", "")
-                : script;
     }
 
     /** Uses btree_gist in whichever schema it is installed. Default operator classes are found in any schema. */
@@ -99,13 +90,7 @@ public enum SchemaPart {
         return script;
     }
 
-    FluentConfiguration flyway(MaintenanceTransaction transaction) throws SQLException {
-        return Flyway.configure(SchemaPart.class.getClassLoader())
-                .dataSource(NestedConnection.dataSource(transaction.connection()))
-                .locations("classpath:db/" + folder())
-                .table(historyTable())
-                .baselineOnMigrate(true) // Other parts share the schema.
-                .baselineVersion("0")
-                .loggers(FlywayLog.class.getName());
+    private FluentConfiguration flyway(MaintenanceTransaction transaction) throws SQLException {
+        return PostgresMigrations.flyway(transaction.connection(), folder(), historyTable());
     }
 }

@@ -2,6 +2,7 @@ package dev.bookpost.outbox;
 
 import static dev.bookpost.outbox.EmailLimits.require;
 
+import dev.bookpost.db.internal.PostgresScript;
 import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.db.schema.internal.DatabaseKind;
@@ -62,7 +63,7 @@ record OutboxDatabase(DataSource dataSource, String schema) {
     String migrationSql() {
         Detected database = detect();
         return outsideTransaction(() -> database.kind() == DatabaseKind.POSTGRESQL
-                ? Migrator.outboxSql(dataSource, schema)
+                ? PostgresScript.write(dataSource, schema)
                 : migrations(dataSource, database).sql());
     }
 

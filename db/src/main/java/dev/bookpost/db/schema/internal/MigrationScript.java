@@ -109,7 +109,7 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
 
     /** Returns what to say if it has another. MySQL can show 64 characters. */
     public String wrongVersion() {
-        return "This script is only for version " + from + " of the outbox";
+        return "Already applied? This script is for outbox version " + from;
     }
 
     /** Returns the pending migrations. The function takes a file's name, and returns its SQL as the migrator runs it. */

@@ -247,7 +247,7 @@ class H2Test {
         assertThat(builder.migrationSql()).isEmpty();
         assertThatThrownBy(() -> Jdbc.query(database, script))
                 .rootCause()
-                .hasMessageStartingWith("This script is only for version 0");
+                .hasMessageStartingWith("Already applied? This script is for outbox version 0");
     }
 
     @Nested

@@ -1,7 +1,11 @@
-package dev.bookpost.db.schema;
+package dev.bookpost.db.internal;
 
+import dev.bookpost.db.schema.MaintenanceTransaction;
+import dev.bookpost.db.schema.Migrator;
+import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.db.schema.internal.MigrationFolder;
 import dev.bookpost.db.schema.internal.MigrationScript;
+import dev.bookpost.db.schema.internal.PostgresMigrations;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -10,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Writes what {@link Migrator#migrateOutbox} would run as a script for one transaction, which leaves the session as it was. */
 @NullMarked
-final class PostgresScript {
+public final class PostgresScript {
 
     private static final String HOW_TO_APPLY = """
             Apply it in one transaction, as the owner of the schema: psql -1 -v ON_ERROR_STOP=1 -f FILE
@@ -64,7 +68,8 @@ final class PostgresScript {
 
     private PostgresScript() {}
 
-    static String write(DataSource database, String schema) {
+    /** Returns an empty string if nothing is pending. It changes nothing. */
+    public static String write(DataSource database, String schema) {
         if (!schema.matches("\\w+")) {
             throw new IllegalArgumentException("The schema's name may have only letters, digits and underscores");
         }
@@ -79,7 +84,7 @@ final class PostgresScript {
                 + (script.isFirst() ? CREATE_SCHEMA.formatted(quoted) : "")
                 + script.createHistory(history)
                 + VERSION_CHECK.formatted(script.hasStartingVersion(history), script.wrongVersion())
-                + script.migrations(SchemaPart::outboxScript)
+                + script.migrations(PostgresMigrations::outboxScript)
                 + script.recordInHistory(history)
                 + END;
     }
@@ -88,8 +93,10 @@ final class PostgresScript {
         try (MaintenanceTransaction transaction = MaintenanceTransaction.readOnlyWithTimeout(database)) {
             return MigrationScript.of(
                     MigrationFolder.POSTGRESQL,
-                    SchemaPart.OUTBOX
-                            .flyway(transaction)
+                    PostgresMigrations.flyway(
+                                    transaction.connection(),
+                                    SchemaPart.OUTBOX.folder(),
+                                    SchemaPart.OUTBOX.historyTable())
                             .defaultSchema(schema)
                             .load()
                             .info());

@@ -1,4 +1,4 @@
-package dev.bookpost.db.schema;
+package dev.bookpost.db.schema.internal;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
