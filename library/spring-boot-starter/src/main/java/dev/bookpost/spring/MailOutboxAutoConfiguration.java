@@ -160,7 +160,12 @@ public class MailOutboxAutoConfiguration {
             if (!properties.migratesAtStartup()) {
                 return builder.build(); // it logs the reason, and detects the database at its first use
             }
-            throw explain(unavailable);
+            // For OutboxFailureAnalyzer. Spring's own report would blame the bean's type, which names PostgreSQL
+            // whatever the database is.
+            unavailable.addSuppressed(new OutboxSetupException(
+                    "The outbox could not connect to its database: " + unavailable.getMessage(),
+                    "Check the DataSource's URL, user and password, and that the database is running."));
+            throw unavailable;
         }
         ApplicationMigrations migrations = new ApplicationMigrations(context, database);
         migrations.runBeforeMigrating();
@@ -173,18 +178,6 @@ public class MailOutboxAutoConfiguration {
             }
         }
         return builder.build();
-    }
-
-    /** Spring's own report would blame the bean's type, which names PostgreSQL whatever the database is. */
-    private static OutboxSetupException explain(Exception unavailable) {
-        if (unavailable instanceof OutboxSetupException explained) {
-            return explained;
-        }
-        OutboxSetupException failure = new OutboxSetupException(
-                "The outbox could not connect to its database: " + unavailable.getMessage(),
-                "Check the DataSource's URL, user and password, and that the database is running.");
-        failure.initCause(unavailable);
-        return failure;
     }
 
     @Bean

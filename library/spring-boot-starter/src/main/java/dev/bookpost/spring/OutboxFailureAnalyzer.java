@@ -36,6 +36,11 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
             if (cause instanceof OutboxSetupException setup) {
                 return new FailureAnalysis(setup.problem(), setup.action(), setup);
             }
+            for (Throwable attached : cause.getSuppressed()) {
+                if (attached instanceof OutboxSetupException setup) {
+                    return new FailureAnalysis(setup.problem(), setup.action(), cause);
+                }
+            }
             if (cause instanceof UnsupportedDatabaseException unsupported) {
                 return new FailureAnalysis(
                         unsupported.getMessage(),

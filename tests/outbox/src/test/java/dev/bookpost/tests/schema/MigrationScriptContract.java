@@ -114,7 +114,9 @@ public abstract class MigrationScriptContract {
 
         assertThat(output)
                 .containsPattern(
-                        appliedTo == 0 ? "flyway.* exist" : "This script is only for version \\d+ of the outbox");
+                        appliedTo == 0
+                                ? "flyway.* exist"
+                                : "Already applied\\? This script is for outbox version \\d+");
         assertThat(other.schema()).isEqualTo(before);
     }
 
@@ -128,6 +130,21 @@ public abstract class MigrationScriptContract {
 
         assertThat(database.schema()).isEqualTo(before);
         assertThat(MailOutbox.builder(database.admin()).migrationSql()).isEqualTo(script);
+    }
+
+    /** MySQL and MariaDB hide a table from a user without a grant on it, so only PostgreSQL's test calls this. */
+    protected void assertExplainsAMissingGrantOnTheSchema() throws SQLException {
+        ScriptDatabase database = open(8);
+        DataSource restricted = database.createUser(user);
+        Jdbc.query(database.admin(), "revoke usage on schema bookpost from " + user);
+        Path file = folder.resolve("outbox.sql");
+
+        application(restricted)
+                .withPropertyValues("bookpost.outbox.migration-script=" + file)
+                .run(context ->
+                        assertThat(context).getFailure().hasMessageContaining("check the grants in docs/databases.md"));
+
+        assertThat(file).doesNotExist();
     }
 
     @Test

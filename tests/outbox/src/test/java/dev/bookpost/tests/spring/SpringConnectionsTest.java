@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.internal.runtime.Causes;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.spring.TransactionalOutbox;
+import dev.bookpost.spring.internal.config.OutboxSetupException;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.jdbc.Sql;
@@ -200,7 +202,10 @@ class SpringConnectionsTest extends SpringHost {
         HikariDataSource refused = pool(DATABASE_URL + "&user=nobody", 1);
 
         try (LogRecorder log = new LogRecorder("ROOT")) {
-            assertThatThrownBy(() -> start(refused, beans -> {})).hasRootCauseInstanceOf(SQLException.class);
+            assertThatThrownBy(() -> start(refused, beans -> {}))
+                    .hasRootCauseInstanceOf(SQLException.class)
+                    .satisfies(
+                            thrown -> assertThat(Causes.of(thrown)).noneMatch(OutboxSetupException.class::isInstance));
 
             assertThat(log.messages())
                     .filteredOn(line -> line.contains("APPLICATION FAILED TO START"))

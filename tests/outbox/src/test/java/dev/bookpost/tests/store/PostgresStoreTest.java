@@ -92,6 +92,11 @@ class PostgresStoreTest {
         }
 
         @Test
+        void the_starter_explains_a_missing_grant_on_the_schema() throws SQLException {
+            assertExplainsAMissingGrantOnTheSchema();
+        }
+
+        @Test
         void an_outbox_that_starts_before_the_script_is_applied_still_writes_the_history() throws SQLException {
             DataSource database = new DriverManagerDataSource(load(9));
             try (JdbcMailOutbox outbox = MailOutbox.builder(database)

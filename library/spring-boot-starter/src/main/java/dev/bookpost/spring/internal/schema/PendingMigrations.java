@@ -3,6 +3,7 @@ package dev.bookpost.spring.internal.schema;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.outbox.OutboxStoreException;
 import dev.bookpost.spring.internal.config.OutboxProperties;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
 import java.io.IOException;
@@ -23,7 +24,7 @@ public final class PendingMigrations {
             MailOutboxBuilder builder, OutboxProperties properties, boolean isPostgres) {
         String file = properties.migrationScript();
         if (file != null && !file.isBlank()) {
-            return writeScript(builder.migrationSql(), Path.of(file).toAbsolutePath());
+            return writeScript(builder, Path.of(file).toAbsolutePath());
         }
         return new OutboxSetupException(
                 "bookpost.outbox.migrate is false, but the outbox's schema is missing or out of date, or this role cannot use it.",
@@ -34,7 +35,17 @@ public final class PendingMigrations {
                         + GRANTS + " To get the SQL instead, set bookpost.outbox.migration-script to a file.");
     }
 
-    private static OutboxSetupException writeScript(String sql, Path file) {
+    private static OutboxSetupException writeScript(MailOutboxBuilder builder, Path file) {
+        String sql;
+        try {
+            sql = builder.migrationSql();
+        } catch (OutboxStoreException e) {
+            OutboxSetupException failure = new OutboxSetupException(
+                    "The outbox's migration history could not be used: " + e.getMessage(),
+                    "If this database user may not read it, ask its owner to " + GRANTS);
+            failure.initCause(e);
+            return failure;
+        }
         if (sql.isEmpty()) {
             return new OutboxSetupException(
                     "The outbox's tables are up to date, but this database user cannot use them.",
