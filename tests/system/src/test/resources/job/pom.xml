@@ -75,6 +75,7 @@
       <id>liquibase4</id>
       <dependencies>
         <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-liquibase</artifactId></dependency>
+        <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId></dependency>
       </dependencies>
     </profile>
     <profile>
@@ -105,6 +106,19 @@
       <id>jta</id>
       <dependencies>
         <dependency><groupId>com.atomikos</groupId><artifactId>transactions-spring-boot3-starter</artifactId><version>6.0.0</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>dynamic-datasource</id>
+      <dependencies>
+        <dependency><groupId>com.baomidou</groupId><artifactId>dynamic-datasource-spring-boot3-starter</artifactId><version>4.3.1</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>micronaut</id>
+      <dependencies>
+        <dependency><groupId>io.micronaut.data</groupId><artifactId>micronaut-data-jdbc</artifactId><version>4.14.3</version></dependency>
+        <dependency><groupId>io.micronaut.sql</groupId><artifactId>micronaut-jdbc-hikari</artifactId><version>6.3.3</version></dependency>
       </dependencies>
     </profile>
   </profiles>

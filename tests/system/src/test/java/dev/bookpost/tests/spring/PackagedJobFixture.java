@@ -55,6 +55,13 @@ abstract class PackagedJobFixture {
     }
 
     String run(boolean withStarter, List<String> setup, String... more) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(Job.class.getName()));
+        Stream.concat(setup.stream(), Stream.of(more)).forEach(property -> arguments.add("--" + property));
+        return runJava(withStarter, arguments);
+    }
+
+    /** The first argument is a main class or a source file. */
+    String runJava(boolean withStarter, List<String> arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1",
@@ -63,9 +70,8 @@ abstract class PackagedJobFixture {
                         .filter(jar ->
                                 withStarter || !jar.getFileName().toString().startsWith("bookpost"))
                         .map(Path::toString)
-                        .collect(Collectors.joining(File.pathSeparator)),
-                Job.class.getName()));
-        Stream.concat(setup.stream(), Stream.of(more)).forEach(property -> command.add("--" + property));
+                        .collect(Collectors.joining(File.pathSeparator))));
+        command.addAll(arguments);
         return new Shell(folder, Map.of("LIQUIBASE_ANALYTICS_ENABLED", "false"))
                 .run(command.toArray(String[]::new))
                 .expect(0);

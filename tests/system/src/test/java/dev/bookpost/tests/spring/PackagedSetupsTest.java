@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.install.Shell;
+import dev.bookpost.tests.jdbc.MysqlServer;
 import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.spring.job.AsyncSignUps;
 import dev.bookpost.tests.spring.job.EveryOption;
 import dev.bookpost.tests.spring.job.Invitations;
 import dev.bookpost.tests.spring.job.JavaxMailUser;
+import dev.bookpost.tests.spring.job.SendWhileReading;
 import dev.bookpost.tests.spring.job.SignUpWithEmail;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.internet.MimeMessage;
@@ -36,6 +40,7 @@ import org.simplejavamail.api.email.AttachmentResource;
 import org.simplejavamail.api.email.Email;
 import org.simplejavamail.api.email.Recipient;
 import org.simplejavamail.converter.EmailConverter;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.FileSystemUtils;
 
 /** The rule of {@link SpringSetupsTest}, with the packaged starter and the real libraries of each set-up. */
@@ -91,6 +96,81 @@ class PackagedSetupsTest extends PackagedJobFixture {
 
         assertStartsWithAndWithoutTheJar(setup);
         assertQueues(setup);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void liquibase_applies_the_migration_script_as_the_manual_says(boolean isPostgres) throws Exception {
+        resolve(NEWEST, "jdbc liquibase4");
+        String url = isPostgres
+                ? TestDatabase.createEmpty("liquibase")
+                : MysqlServer.shared(MysqlServer.Product.MARIADB).createDatabase();
+        Files.writeString(
+                folder.resolve("outbox.sql"),
+                MailOutbox.builder(new DriverManagerDataSource(url)).migrationSql());
+        Files.writeString(folder.resolve("changelog.yaml"), """
+                databaseChangeLog:
+                - changeSet:
+                    id: outbox
+                    author: shop
+                    changes:
+                    - sqlFile:
+                        path: outbox.sql
+                        splitStatements: %s
+                """.formatted(!isPostgres));
+
+        assertQueues(List.of(
+                "spring.datasource.url=" + url,
+                "spring.liquibase.change-log=classpath:changelog.yaml",
+                "bookpost.outbox.migrate=false"));
+    }
+
+    @Test
+    void a_full_pool_can_send_when_boot_fetches_connections_lazily() throws IOException, InterruptedException {
+        resolve(NEWEST, "jdbc");
+        String database = "spring.datasource.url=" + h2();
+        run(true, List.of(QUEUE, database)); // migrating takes two connections
+
+        String log = run(
+                true,
+                sendingFrom(SendWhileReading.class),
+                database,
+                "spring.datasource.connection-fetch=lazy",
+                "spring.datasource.hikari.maximum-pool-size=1");
+
+        assertThat(log).contains("Data source: LazyConnectionDataSourceProxy");
+        assertThat(server.recipients()).as(log).containsExactly("ann@mail.example");
+    }
+
+    @Test
+    void a_thread_that_mybatis_plus_routes_to_a_second_database_can_send() throws IOException, InterruptedException {
+        resolve(OLDEST, "jdbc dynamic-datasource");
+
+        String log = run(
+                true,
+                sendingFrom(SendWhileReading.class),
+                "spring.datasource.dynamic.datasource.master.url=" + h2(),
+                "spring.datasource.dynamic.datasource.reports.url=jdbc:h2:mem:reports",
+                "job.route=reports");
+
+        assertThat(server.accepted)
+                .as(log)
+                .singleElement()
+                .satisfies(email -> assertThat(email.source()).contains("Read from REPORTS"));
+    }
+
+    @Test
+    void micronaut_data_sends_what_commits_as_the_manual_says() throws IOException, InterruptedException {
+        resolve(NEWEST, "jdbc micronaut");
+        Path source = Path.of("src/test/resources/job/MicronautJob.java").toAbsolutePath();
+
+        String log = runJava(true, List.of(source.toString(), "smtp://" + server.address() + "?security=none"));
+
+        assertThat(source).content().contains("MailOutbox.builder(DelegatingDataSource.unwrapDataSource(dataSource))");
+        assertThat(Shell.PROJECT.resolve("docs/transactions.md"))
+                .content()
+                .contains("MailOutbox.builder(DelegatingDataSource.unwrapDataSource(dataSource))");
+        assertThat(server.recipients()).as(log).containsExactly("ann@mail.example");
     }
 
     @ParameterizedTest
