@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Checks that hour locks are enough to give a freed time to whoever is waiting for it.
+ * Checks that hour locks are enough to give a freed time to the members who are waiting for it.
  *
  * <p>Say that a seat in Kim's class at 18:00 is freed. Its own waitlist is covered, and the waitlist of Lee's class in another room at
  * 18:00 is not affected. But a lesson with Kim at 18:30 belongs to a resource that is not locked.

@@ -36,7 +36,7 @@ public record BounceDetails(@Nullable String explanation, boolean isAtForward, b
                         .replaceAll(" ")
                         .strip())
                 .replaceFirst("");
-        // A filter may quote a reset link, and a forged bounce may offer one to whoever reads it.
+        // A filter may quote a reset link, and a forged bounce may offer one to its reader.
         String withoutLinks = SPACE.splitAsStream(FOLDED_LINK.matcher(line).replaceAll("$1"))
                 .map(word -> IN_LINK.matcher(word).find() ? "[link]" : word)
                 .collect(Collectors.joining(" "));
