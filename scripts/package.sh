@@ -31,6 +31,7 @@ assemble() {
   "$JAVA_HOME/bin/jlink" --add-modules "$runtime_modules" --include-locales en,ko --strip-java-debug-attributes \
     --no-header-files --no-man-pages --output "$tree/runtime" >&2
   chmod -R u+w,go=u,go-w "$tree"
+  "$tree/bin/bookpost" version >/dev/null # It warns if the runtime's time zone data is out of date.
 }
 
 package_tar() {

@@ -23,8 +23,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record TimeZoneData(String version, String systemVersion) {
 
-    /** In this release, British Columbia stopped changing its clocks. */
-    private static final String OLDEST_CORRECT = "2026b";
+    /** Earlier releases are an hour off in parts of Canada that have stopped changing their clocks. */
+    private static final String OLDEST_CORRECT = "2026d";
 
     private static final Pattern VERSION = Pattern.compile("\\d{4}[a-z]");
 
