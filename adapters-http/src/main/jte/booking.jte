@@ -1,3 +1,4 @@
+@import dev.bookpost.application.notice.internal.CurrentDetails.Obstacle
 @import dev.bookpost.http.pages.BookingPages.Booked
 @import dev.bookpost.http.pages.Look
 @import java.net.URLEncoder
@@ -102,8 +103,16 @@
               <p class="soft small">@if(entry.failure() != null)${page.text("look.REFUSED")}@elseif(mail.bounce() != null)${page.text("bounce." + mail.bounce().type())}.@elseif(entry.deliveredAt() != null)${page.text("look.DELIVERED", times.recent(entry.deliveredAt(), page.now()))}@else${page.text("look." + look, when)}@endif@if(own && look == Look.REFUSED) <a id="correct-${mail.id().toString()}" href="${base}/account#part-email">${page.text("booking.correct")}</a>@endif</p></li>
           @endfor
         </ul>
-        @if(page.runsDesk() && member.hasEmail())
-          <form method="post" action="${base}/bookings/${id}/resend"><button class="small-btn">${page.text("booking.resend")}</button></form>
+        @if(page.runsDesk())
+          !{var obstacle = page.reach().obstacleToEmailing(booking, member);}
+          @if(obstacle.isEmpty())
+            <form method="post" action="${base}/bookings/${id}/resend">
+              <input type="hidden" name="seenUpTo" value="${booked.latestEmail()}">
+              <button class="small-btn">${page.text("booking.resend")}</button>
+            </form>
+          @elseif(obstacle.get() != Obstacle.ENDED)
+            <p class="small">${page.text(obstacle.get().textKey())} <a href="${page.link(member)}">${page.text("booking.resend.member")}</a></p>
+          @endif
         @endif
       </section>
       <section class="stack"><h2>${page.text("booking.about")}</h2>

@@ -1200,7 +1200,10 @@ components:
     Time: { type: string, format: date-time }
     Email: { type: string, examples: [minji@mail.example] }
     NewPassword: { type: string, minLength: 10, maxLength: 128 }
-    Locale: { type: string, enum: [en, ko] }
+    Locale:
+      type: string
+      enum: [en, ko]
+      description: A region, as in `ko-KR`, is accepted and dropped. A member whom staff add without a language gets the caller's.
     TimeZone: { type: string, examples: [Asia/Seoul] }
     Text: { type: object, properties: { en: { type: string }, ko: { type: string } } }
     SignUp:
@@ -1249,7 +1252,7 @@ components:
       type: boolean
       writeOnly: true
       description: If false, a booking or move that overlaps another of the member's bookings is refused with `already-booked`.
-        A repeat with the same `Idempotency-Key` still gets its booking. Defaults to true.
+        One that is called off does not count. A repeat with the same `Idempotency-Key` still gets its booking. Defaults to true.
     Acceptance: { type: object, properties: { memberAsked: { $ref: '#/components/schemas/MemberAsked' } } }
     CalledOff:
       type: object
@@ -1422,7 +1425,10 @@ components:
         statusFixedAt: { $ref: '#/components/schemas/Time', readOnly: true, description: When the status or time last changed }
         createdAt: { $ref: '#/components/schemas/Time', readOnly: true }
         seriesId: { $ref: '#/components/schemas/Id', readOnly: true }
-        passId: { $ref: '#/components/schemas/Id', readOnly: true }
+        passId:
+          $ref: '#/components/schemas/Id'
+          description: The pass that pays. In a request, a pass that is not the member's, or that is needed and cannot pay, is refused
+            with `pass-required`. The answer has none if the resource needs none, and another if her late cancellation of that seat pays.
         offered: { type: boolean, readOnly: true }
         attendance: { type: string, enum: [PRESENT, NO_SHOW], readOnly: true }
         movedLate: { type: boolean, readOnly: true }

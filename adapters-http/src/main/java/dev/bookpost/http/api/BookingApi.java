@@ -41,7 +41,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
     @JsonIgnoreProperties("free")
     record NewBooking(
             UUID resourceId, UUID memberId, Instant start, Instant end, @JsonAlias("title") String note,
-            boolean override, boolean memberAsked, Boolean allowOverlap) {}
+            boolean override, boolean memberAsked, Boolean allowOverlap, UUID passId) {}
 
     /** @param memberAsked staff cancel at the member's request, so the deadline applies */
     record Explanation(String reason, boolean memberAsked) {}
@@ -116,7 +116,8 @@ public record BookingApi(UseCases useCases, Limits limits) {
         call.answerCreated(call.withinLimits(
                 limits, () -> call.request().isRepeat(wish.requestKey()),
                 () -> useCases.bookings().bookAndView(
-                        call.request().callerId(), call.actor(), wish, window, requireNonNullElse(body.allowOverlap(), true))));
+                        call.request().callerId(), call.actor(), wish, window, requireNonNullElse(body.allowOverlap(), true),
+                        body.passId())));
     }
 
     private void list(Context ctx) {

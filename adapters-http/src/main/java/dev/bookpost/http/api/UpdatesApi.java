@@ -66,7 +66,11 @@ record UpdatesApi(UseCases useCases, String publicUrl) {
         Member owner = caller(ctx);
         NewFeed body = new Request(ctx).body(NewFeed.class);
         var issued = useCases.feeds()
-                .create(owner, requireNonNullElse(body.scope(), "MEMBER"), requireNonNullElse(body.teacher(), ""));
+                .createIn(
+                        new Request(ctx).token(),
+                        owner,
+                        requireNonNullElse(body.scope(), "MEMBER"),
+                        requireNonNullElse(body.teacher(), ""));
         ctx.status(201).json(FeedJson.of(issued.feed(), issued.url(publicUrl)));
     }
 

@@ -4,6 +4,7 @@ import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.Resources.Offer;
 import dev.bookpost.application.desk.Deliveries;
+import dev.bookpost.application.member.Access;
 import dev.bookpost.application.studio.internal.BookingSummaries;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
@@ -48,10 +49,7 @@ public record BookingPages(Pages pages) {
                 cancel(ctx, member, id)));
         routes.post("/bookings", this::leaveWaitlist);
         routes.post("/bookings/{id}", this::acceptOrMark);
-        routes.post("/bookings/{id}/resend", ctx -> {
-            pages.useCases().resends().resendLatest(pages.member(pages.page(ctx)), ResourcePages.id(ctx));
-            pages.go(ctx, "/bookings/" + ResourcePages.id(ctx) + "?done=copied");
-        });
+        routes.post("/bookings/{id}/resend", this::emailDetails);
         routes.get("/bookings/{id}/resend", ctx -> pages.go(ctx, "/bookings/" + ResourcePages.id(ctx)));
         routes.post("/bookings/{id}/decide", this::decide);
         routes.get("/bookings/{id}/decide", ctx -> pages.go(ctx, "/bookings/" + ctx.pathParam("id")));
@@ -213,6 +211,11 @@ public record BookingPages(Pages pages) {
             return page().runsDesk() && booking.isRunning(page().now());
         }
 
+        /** Returns the sequence number of the latest email that the page lists. */
+        long latestEmail() {
+            return mails.stream().mapToLong(entry -> entry.mail().seq()).max().orElse(0);
+        }
+
         /** By who looks at it. */
         boolean canBeApproved() {
             return (look == Look.WAITING || look == Look.OFFERED && !isOwn()) && page().runsDesk();
@@ -318,6 +321,19 @@ public record BookingPages(Pages pages) {
                 ClassListPage.recordAttendance(pages, Form.of(pages.page(ctx), ctx), id);
             }
         });
+    }
+
+    private void emailDetails(Context ctx) {
+        Form form = Form.of(pages.page(ctx), ctx);
+        Member actor = pages.member(form.page());
+        Access.toRunDesk(actor);
+        Long seenUpTo = ctx.formParamAsClass("seenUpTo", Long.class).getOrNull();
+        try {
+            boolean isSent = pages.factory().currentDetails().send(actor, ResourcePages.id(ctx), seenUpTo);
+            pages.go(ctx, "/bookings/" + ResourcePages.id(ctx) + "?done=" + (isSent ? "emailed" : "alreadyEmailed"));
+        } catch (Refusal refusal) {
+            pages.render(ctx, "booking.jte", booked(ctx, form.refused(ctx, refusal)));
+        }
     }
 
     private void decide(Context ctx) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Ticks off a call or sends its emails again, and returns to the page that listed it. */
+/** Ticks off a call or emails its bookings again, and returns to the page that listed it. */
 @NullMarked
 record CallForm(Pages pages) {
     private static final Pattern STAFF_PAGE = Pattern.compile("/(studio|bookings)/[\\w/?&=:.+-]*");
@@ -28,7 +28,7 @@ record CallForm(Pages pages) {
                     "fault.unreadable",
                     ids -> Stream.of(ids.split(",")).map(Long::valueOf).toList());
             if (form.has("resend")) {
-                pages.useCases().resends().resendCall(actor, memberId, entries);
+                pages.factory().currentDetails().sendForCall(actor, memberId);
             } else {
                 pages.factory().calls().close(actor, memberId, entries);
             }

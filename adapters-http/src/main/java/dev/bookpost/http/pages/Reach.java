@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.notice.internal.CurrentDetails;
 import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
@@ -113,7 +114,8 @@ record Reach(UseCases useCases, Page page) {
                                 why(call),
                                 news(call.changes(), resources),
                                 call.ids().stream().map(String::valueOf).collect(Collectors.joining(",")),
-                                call.member().hasEmail() && call.emails().contains(CallRepository.EmailState.FAILED)))
+                                call.member().hasEmail()
+                                        && !call.bookingsToEmail().isEmpty()))
                         .toList(),
                 open.size() > MAX_CALLS);
     }
@@ -165,6 +167,11 @@ record Reach(UseCases useCases, Page page) {
     /** Returns what staff can email about a resource or, with null, about all of them. */
     Announcements.Offer newDetails(@Nullable UUID resourceId) {
         return useCases.factory().announcements().offer(reader(), resourceId);
+    }
+
+    /** Returns why the current details of a booking cannot be emailed. */
+    Optional<CurrentDetails.Obstacle> obstacleToEmailing(Booking booking, Member member) {
+        return useCases.factory().currentDetails().obstacle(booking, member);
     }
 
     private Member reader() {

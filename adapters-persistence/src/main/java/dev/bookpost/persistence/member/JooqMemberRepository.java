@@ -355,7 +355,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
         return new MemberRecord(
                 member.id(), member.email().value(), member.name(), member.phone(), member.locale().toLanguageTag(),
                 member.zone().getId(), member.role().name(), member.reminders(), passwordHash,
-                member.emailConfirmed(), null, null);
+                member.emailConfirmed(), null, null, null);
     }
 
     public static Member toMember(MemberRecord row) {

@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.studio;
 
+import static dev.bookpost.persistence.generated.Tables.MEMBER;
 import static dev.bookpost.persistence.generated.Tables.MEMBER_TOKEN;
 
 import dev.bookpost.domain.member.Member;
@@ -36,5 +37,18 @@ record JooqAccountLinkRepository(DSLContext db) implements AccountLinkRepository
                 .where(MEMBER_TOKEN.MEMBER_ID.eq(member.id()))
                 .and(MEMBER_TOKEN.PURPOSE.eq(Token.Purpose.UNSUBSCRIBE.name()))
                 .execute();
+    }
+
+    @Override
+    public void markClaimed(Member member) {
+        db.update(MEMBER)
+                .set(MEMBER.CLAIMED, true)
+                .where(MEMBER.ID.eq(member.id()))
+                .execute();
+    }
+
+    @Override
+    public boolean isClaimed(Member member) {
+        return db.fetchExists(MEMBER, MEMBER.ID.eq(member.id()), MEMBER.CLAIMED.isTrue());
     }
 }

@@ -177,14 +177,19 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
     }
 
     @Override
-    public List<UUID> failedEmails(UUID memberId, List<Long> ids) {
-        return db.select(MEMBER_CALL.EMAIL_ID)
-                .from(MEMBER_CALL)
-                .where(MEMBER_CALL.MEMBER_ID.eq(memberId), MEMBER_CALL.ID.in(ids), MEMBER_CALL.EMAIL_ID.isNotNull())
+    public void followLatestEmail(UUID memberId, UUID bookingId) {
+        db.update(MEMBER_CALL)
+                .set(
+                        MEMBER_CALL.EMAIL_ID,
+                        DSL.select(EMAIL_OUTBOX.ID)
+                                .from(EMAIL_OUTBOX)
+                                .where(EMAIL_OUTBOX.REFERENCE.eq(bookingId))
+                                .orderBy(EMAIL_OUTBOX.SEQ.desc())
+                                .limit(1))
+                .set(MEMBER_CALL.FAILED, false)
+                .where(MEMBER_CALL.MEMBER_ID.eq(memberId), MEMBER_CALL.BOOKING_ID.eq(bookingId))
                 .and(FAILED)
-                .groupBy(MEMBER_CALL.EMAIL_ID)
-                .orderBy(DSL.min(MEMBER_CALL.ID))
-                .fetch(MEMBER_CALL.EMAIL_ID);
+                .execute();
     }
 
     @Override

@@ -178,7 +178,7 @@ record OpenCallQueries(DSLContext db, Urgency urgency) {
                 row.get(MEMBER_CALL.EMAIL_ID) == null ? EmailState.NOT_WRITTEN : ifWritten);
     }
 
-    private static Call toCall(Member member, List<Entry> entries) {
+    private Call toCall(Member member, List<Entry> entries) {
         List<Entry> current = entries.stream().filter(Entry::applies).toList();
         return new Call(
                 member,
@@ -187,7 +187,14 @@ record OpenCallQueries(DSLContext db, Urgency urgency) {
                         .distinct()
                         .toList(),
                 entries.stream().map(Entry::id).toList(),
-                current.stream().map(Entry::email).collect(Collectors.toSet()));
+                current.stream().map(Entry::email).collect(Collectors.toSet()),
+                current.stream()
+                        .filter(entry -> entry.email() == EmailState.FAILED)
+                        .map(Entry::change)
+                        .filter(change -> change.slot().end().isAfter(urgency.now()))
+                        .flatMap(change -> Stream.ofNullable(change.bookingId()))
+                        .distinct()
+                        .toList());
     }
 
     /** Compares an entry with the present state, so that it does not matter who made a later change. */

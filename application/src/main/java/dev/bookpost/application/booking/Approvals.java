@@ -1,16 +1,14 @@
 package dev.bookpost.application.booking;
 
-import dev.bookpost.application.booking.internal.BookingEmails;
-import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
+import dev.bookpost.application.notice.internal.CurrentDetailsEmail;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingState.Failure;
 import dev.bookpost.domain.booking.BookingState.Status;
@@ -113,26 +111,30 @@ public record Approvals(
 
     /** To be called when a member's address was corrected, for bookings of which the old one refused the last mail. */
     public void announceAgain(Transaction tx, Member member) {
+        BookingLocks locks = lifecycle.lockMemberKeepingSeats(tx, member.id());
         tx.bookings().lockAhead(member, clock.instant()).stream()
-                .filter(booking -> tx.outbox().about(List.of(booking.id())).stream()
-                        .filter(mail -> mail.group() != null) // to the member, and no reminder
-                        .reduce((earlier, later) -> later)
+                .filter(booking -> CurrentDetailsEmail.latest(tx, booking.id())
                         .filter(last -> last.state() == MailState.DEAD || last.reason() == Reason.SUPPRESSED
                                 || last.bounced())
                         .isPresent())
-                .forEach(booking -> {
-                    Resource resource = tx.resources().get(booking.resourceId());
-                    BookingFacts facts = new BookingFacts(tx);
-                    new BookingEmails(facts).sendUpdate(
-                            BookingMails.about(booking, null, resource, member, null),
-                            facts.policy(booking, resource), false);
-                });
+                .forEach(new CurrentDetailsEmail(locks, this, clock.instant())::send);
+    }
+
+    /** To be called when a member has been saved with a confirmed address, which may be the one that they had. */
+    @Internal
+    public void afterConfirmation(Transaction tx, Member before, Member confirmed) {
+        if (!before.emailConfirmed()) {
+            confirmHeld(tx, confirmed);
+        }
+        if (!before.hasConfirmed(confirmed.email())) {
+            announceAgain(tx, confirmed);
+        }
     }
 
     /** To be called when a member's address is confirmed: the time that was held waits for it no longer. */
     public void confirmHeld(Transaction tx, Member member) {
         if (confirmedEmailOnly) {
-            BookingLocks locks = lifecycle.lockMember(tx, member.id());
+            BookingLocks locks = lifecycle.lockMemberKeepingSeats(tx, member.id());
             Instant now = clock.instant();
             tx.bookings().lockAhead(member, now).stream()
                     .filter(booking -> booking.state().status() == Status.PENDING && !booking.details().offered())

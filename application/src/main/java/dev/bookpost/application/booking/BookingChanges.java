@@ -2,6 +2,7 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.Cancellation;
+import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.application.booking.internal.PassExtension;
 import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
@@ -21,6 +22,7 @@ import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,7 +120,8 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             }
             Member member = locks.member(booking.memberId());
             if (!allowOverlap) {
-                TimeChecks.refuseOverlap(tx.bookings().findAhead(member.id(), clock.instant()), slot, id);
+                Instant now = clock.instant();
+                new OwnOverlaps(tx, tx.bookings().findAhead(member.id(), now), now).refuse(member, slot, id);
             }
             int unit = checks().unitFor(locks, actor, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));

@@ -1,6 +1,7 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.Eligibility;
+import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.application.booking.internal.SeriesEmails;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
@@ -28,14 +29,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -182,18 +181,26 @@ public final class BookingLifecycle {
 
     /** Locks a member and the resources of their upcoming bookings. Call it before any other lock on the member. */
     public BookingLocks lockMember(Transaction tx, UUID memberId) {
+        return lockMember(tx, memberId, Freed::seatsOf);
+    }
+
+    private BookingLocks lockMember(Transaction tx, UUID memberId, Function<List<Booking>, Freed> frees) {
         BookingLocks locks = new BookingLocks(tx, this);
-        lockUpcoming(locks, memberId);
-        // The member may have booked another resource while we waited. That rare lock is out of order; if it
+        // The member may have booked another resource while we waited, so this runs twice. That rare lock is out of
+        // order; if it
         // deadlocks, the transaction is retried.
-        lockUpcoming(locks, memberId);
+        for (int round = 0; round < 2; round++) {
+            List<Booking> upcoming = tx.bookings().findAhead(memberId, clock.instant());
+            locks.lockResources(upcoming.stream().map(Booking::resourceId));
+            lockWithWaiting(locks, Stream.of(memberId), frees.apply(upcoming));
+        }
         return locks;
     }
 
-    private void lockUpcoming(BookingLocks locks, UUID memberId) {
-        List<Booking> upcoming = locks.tx().bookings().findAhead(memberId, clock.instant());
-        locks.lockResources(upcoming.stream().map(Booking::resourceId));
-        lockWithWaiting(locks, Stream.of(memberId), Freed.seatsOf(upcoming));
+    /** Like {@link #lockMember(Transaction, UUID)}, for a change that frees none of the member's seats. */
+    @Internal
+    public BookingLocks lockMemberKeepingSeats(Transaction tx, UUID memberId) {
+        return lockMember(tx, memberId, upcoming -> Freed.NOTHING);
     }
 
     /** Returns a unit that is free for the slot, reassigning other bookings if needed, or nothing if it is full. */
@@ -289,14 +296,11 @@ public final class BookingLifecycle {
     @Internal
     public Eligibility eligibilityOf(Transaction tx, Set<UUID> memberIds) {
         Instant now = now();
-        Map<UUID, List<Booking>> ahead = tx.bookings().findEndingAfter(memberIds, now).stream()
-                .filter(booking -> booking.state().isLive())
-                .collect(Collectors.groupingBy(Booking::memberId));
+        OwnOverlaps ahead = new OwnOverlaps(tx, tx.bookings().findEndingAfter(memberIds, now), now);
         List<Eligibility> rules = listeners.stream()
                 .map(listener -> listener.eligibilityOf(tx, memberIds, now))
                 .toList();
-        return (memberId, resource, slot) -> Seats.objectionFromUpcoming(
-                        ahead.getOrDefault(memberId, List.of()), Role.MEMBER, resource, slot)
+        return (memberId, resource, slot) -> Seats.objectionFromUpcoming(ahead, memberId, Role.MEMBER, resource, slot)
                 .or(() -> rules.stream()
                         .flatMap(rule -> rule.objectionTo(memberId, resource, slot).stream())
                         .findFirst());

@@ -41,6 +41,7 @@ public final class BookingLocks {
     private final Set<UUID> summarized = new HashSet<>();
     private final Set<UUID> retaken = new HashSet<>();
     private final Set<UUID> heldForAddress = new HashSet<>();
+    private final Map<UUID, UUID> chosenPasses = new HashMap<>();
     private final Set<UUID> entryIds = new HashSet<>();
     private final Set<UUID> admitted = new HashSet<>();
     private boolean coversAllEntries;
@@ -215,6 +216,16 @@ public final class BookingLocks {
 
     boolean isHeldForAddress(UUID bookingId) {
         return heldForAddress.contains(bookingId);
+    }
+
+    void choosePass(UUID bookingId, UUID passId) {
+        chosenPasses.put(bookingId, passId);
+    }
+
+    /** Returns the pass that the request for this new booking named. */
+    @Internal
+    public Optional<UUID> chosenPass(UUID bookingId) {
+        return Optional.ofNullable(chosenPasses.get(bookingId));
     }
 
     void markRetaken(UUID bookingId) {

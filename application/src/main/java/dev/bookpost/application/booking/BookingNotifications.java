@@ -1,7 +1,7 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingEmails;
-import dev.bookpost.application.booking.internal.ConfirmationLinks;
+import dev.bookpost.application.booking.internal.StatusEmail;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
@@ -11,7 +11,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.studio.StudioRepositories;
@@ -161,19 +160,13 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
 
     private void announce(BookingLocks locks, BookingEvent event, @Nullable Slot movedFrom) {
         Booking booking = event.booking();
-        Transaction tx = locks.tx();
-        Resource resource = locks.resource(booking.resourceId());
         Member member = locks.member(booking.memberId());
-        boolean needsAddress =
-                isPending(booking) && waitsForAddress(member) && !locks.facts().isVouchedFor(booking);
-        ConfirmationLinks links = new ConfirmationLinks(tx, clock.instant());
-        Member recipient = needsAddress ? member.withUnconfirmed(links.addressOf(member)) : member;
-        Token confirmation = needsAddress ? links.issue(member, recipient.email()) : null;
+        StatusEmail email = StatusEmail.of(locks.facts(), booking, member, waitsForAddress(member), clock.instant());
         if (member.hasEmail()) {
             boolean fromWaitlist = event instanceof BookingEvent.Created created && created.fromWaitlist();
-            send(BookingMails.about(booking, movedFrom, resource, recipient, confirmation, fromWaitlist), event, locks);
+            send(email.write(locks.resource(booking.resourceId()), movedFrom, fromWaitlist), event, locks);
         }
-        if (isPending(booking) && !needsAddress) {
+        if (isPending(booking) && !email.needsAddress()) {
             requestApproval(locks, List.of(booking));
         }
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.internal.BookingResult;
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.application.member.Access;
@@ -48,21 +49,23 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     /** Books a time. Operators can override the notice period and horizon. */
     public Booking book(Member actor, Wish wish, BookingWindow window) {
-        return bookAndView(actor.id(), actor, wish, window, true).view().booking();
+        return bookAndView(actor.id(), actor, wish, window, true, null).view().booking();
     }
 
     /**
      * @param callerId the account that sent the request and owns its key; staff can act as another member
      * @param allowOverlap whether the member may have another booking at that time
+     * @param passId the pass to charge; null: the first that can pay
      */
     @Internal
-    public BookingResult bookAndView(UUID callerId, Member actor, Wish wish, BookingWindow window, boolean allowOverlap) {
-        return newBookings().book(callerId, actor, wish, new NewBookings.Options(window, false, allowOverlap));
+    public BookingResult bookAndView(
+            UUID callerId, Member actor, Wish wish, BookingWindow window, boolean allowOverlap, UUID passId) {
+        return newBookings().book(callerId, actor, wish, new NewBookings.Options(window, false, allowOverlap, passId));
     }
 
     /** Books at the front desk. If the member lacks a pass for it, a single visit is issued with the booking. */
     public Booking bookWithSingleVisit(Member actor, Wish wish) {
-        NewBookings.Options options = new NewBookings.Options(BookingWindow.OVERRIDDEN, true, true);
+        NewBookings.Options options = new NewBookings.Options(BookingWindow.OVERRIDDEN, true, true, null);
         return newBookings().book(actor.id(), actor, wish, options).view().booking();
     }
 
@@ -82,9 +85,10 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
             Access.toRead(actor);
         }
         Filter sameTime = new Filter(null, null, memberId, slot.start(), slot.end());
-        return transactions.call(tx -> tx.bookings().withMembers(sameTime).keySet().stream())
-                .filter(booking -> booking.state().isLive() && !booking.id().equals(id))
-                .findFirst();
+        return transactions.call(tx -> new OwnOverlaps(tx, List.copyOf(tx.bookings().withMembers(sameTime).keySet()), clock.instant())
+                .with(memberId, slot)
+                .filter(booking -> !booking.id().equals(id))
+                .findFirst());
     }
 
     /** @param reason null: nobody gives one */

@@ -2,6 +2,7 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.Bookings.Wish;
 import dev.bookpost.application.booking.internal.BookingResult;
+import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Makes one booking, at most once for each request key. */
 @NullMarked
@@ -31,8 +33,17 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
 
     private static final int LONGEST_NOTE = 2_000;
 
-    /** What a request chooses besides its wish. With {@code singleVisit}, a member who lacks a pass gets one for this booking. */
-    record Options(BookingWindow window, boolean singleVisit, boolean allowOverlap) {}
+    /**
+     * What a request chooses besides its wish.
+     *
+     * @param singleVisit whether a member who lacks a pass gets one for this booking
+     * @param passId the pass to charge, or null for the first that can pay
+     */
+    record Options(
+            BookingWindow window,
+            boolean singleVisit,
+            boolean allowOverlap,
+            @Nullable UUID passId) {}
 
     BookingResult book(UUID callerId, Member actor, Wish wish, Options options) {
         TimeChecks.checkOverride(actor, options.window());
@@ -55,12 +66,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
             Transaction tx = locks.tx();
             Access.refuseIfRevoked(tx, actor);
             Resource resource = TimeChecks.asOffered(locks.resource(wish.resourceId()), actor, options.window());
-            int request = Objects.hash(
-                    wish.resourceId(),
-                    wish.memberId(),
-                    wish.slot().start(),
-                    wish.slot().end(),
-                    note);
+            int request = hashOf(wish, note, options.passId());
             Optional<Booking> earlier =
                     wish.requestKey() == null ? Optional.empty() : tx.bookings().find(id);
             if (earlier.isPresent()) {
@@ -69,6 +75,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                         .orElseThrow(() -> new Refusal(Code.IDEMPOTENCY_CONFLICT));
             }
             Member member = locks.member(wish.memberId());
+            choosePass(locks, member, id, options.passId());
             Instant now = clock.instant();
             checks().checkTime(resource, wish.slot(), options.window());
             // Staff have no limits, so they need the member's other bookings only to rule out an overlap.
@@ -76,7 +83,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                     ? List.of()
                     : tx.bookings().findAhead(member.id(), now);
             if (!options.allowOverlap()) {
-                TimeChecks.refuseOverlap(ahead, wish.slot(), id);
+                new OwnOverlaps(tx, ahead, now).refuse(member, wish.slot(), null);
             }
             int unit = checks().unitFor(locks, actor, resource, wish.slot(), id);
             BookingState state = approvals.stateOfNew(ahead, resource, wish.slot(), member, actor);
@@ -91,6 +98,29 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
             Booking added = lifecycle().apply(locks, new BookingEvent.Created(booking, wish.confirm()));
             return new BookingResult(locks.view(added), false);
         });
+    }
+
+    /** Bookings store it, so it must stay the same for a request without a pass. */
+    private static int hashOf(Wish wish, String note, @Nullable UUID passId) {
+        int hash = Objects.hash(
+                wish.resourceId(),
+                wish.memberId(),
+                wish.slot().start(),
+                wish.slot().end(),
+                note);
+        return passId == null ? hash : Objects.hash(hash, passId);
+    }
+
+    /** Someone else's pass is refused even if the booking would not have been charged to it. */
+    private static void choosePass(BookingLocks locks, Member member, UUID bookingId, @Nullable UUID passId) {
+        if (passId == null) {
+            return;
+        }
+        if (StudioRepositories.of(locks.tx()).passes().of(member.id()).stream()
+                .noneMatch(pass -> pass.id().equals(passId))) {
+            throw new Refusal(Code.PASS_REQUIRED);
+        }
+        locks.choosePass(bookingId, passId);
     }
 
     private BookingResult withLocks(UUID callerId, Wish wish, UUID id, Function<BookingLocks, BookingResult> work) {

@@ -1,6 +1,7 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.ExcuseEmail;
+import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
@@ -73,7 +74,12 @@ public final class Seats {
         }
         return resource.rules()
                 .objectionTo(request.slot(), lifecycle.now(), request.window())
-                .or(() -> objectionFromUpcoming(upcoming.get(), request.actor().role(), resource, request.slot()))
+                .or(() -> objectionFromUpcoming(
+                        new OwnOverlaps(locks.tx(), upcoming.get(), lifecycle.now()),
+                        request.memberId(),
+                        request.actor().role(),
+                        resource,
+                        request.slot()))
                 .or(() -> lifecycle.objectionTo(locks.tx(), request.memberId(), resource, request.slot()))
                 .or(() -> isFree.getAsBoolean() ? Optional.empty() : Optional.of(Code.SLOT_TAKEN));
     }
@@ -82,16 +88,22 @@ public final class Seats {
     public static Optional<Code> objectionToMember(
             Transaction tx, BookingLifecycle lifecycle, SeatRequest request, Resource resource) {
         List<Booking> ahead = tx.bookings().findAhead(request.memberId(), lifecycle.now());
-        return objectionFromUpcoming(ahead, request.actor().role(), resource, request.slot())
+        return objectionFromUpcoming(
+                        new OwnOverlaps(tx, ahead, lifecycle.now()),
+                        request.memberId(),
+                        request.actor().role(),
+                        resource,
+                        request.slot())
                 .or(() -> lifecycle.objectionTo(tx, request.memberId(), resource, request.slot()));
     }
 
     /** Returns why a member's upcoming bookings rule out another one. */
-    static Optional<Code> objectionFromUpcoming(List<Booking> ahead, Role actorRole, Resource resource, Slot slot) {
-        if (ahead.stream().anyMatch(booking -> booking.slot().overlaps(slot))) {
+    static Optional<Code> objectionFromUpcoming(
+            OwnOverlaps ahead, UUID memberId, Role actorRole, Resource resource, Slot slot) {
+        if (ahead.with(memberId, slot).findAny().isPresent()) {
             return Optional.of(Code.ALREADY_BOOKED);
         }
-        return !actorRole.runsDesk() && Approvals.isAtLimit(ahead, resource)
+        return !actorRole.runsDesk() && Approvals.isAtLimit(ahead.of(memberId), resource)
                 ? Optional.of(Code.TOO_MANY_BOOKINGS)
                 : Optional.empty();
     }

@@ -5,13 +5,11 @@ import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import java.time.Clock;
-import java.util.List;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -46,14 +44,6 @@ record TimeChecks(Transactions transactions, BookingLifecycle lifecycle, Clock c
         resource.rules().objectionTo(slot, clock.instant(), window).ifPresent(code -> {
             throw new TimeUnavailable(code, resource);
         });
-    }
-
-    /** Refuses a time that overlaps another of the member's upcoming bookings. They must be read under the member's lock. */
-    static void refuseOverlap(List<Booking> ahead, Slot slot, UUID bookingId) {
-        if (ahead.stream()
-                .anyMatch(other -> !other.id().equals(bookingId) && other.slot().overlaps(slot))) {
-            throw new Refusal(Code.ALREADY_BOOKED);
-        }
     }
 
     /** Staff can also give away the seat of a no-show. */

@@ -55,8 +55,8 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
         profile.check().unless(profile.name() != null, "name", "fault.name").refuse();
         EmailAddress address = address(email, UUID.nameUUIDFromBytes((key + profile).getBytes(UTF_8)));
         return transactions.call(tx -> {
-            Member member =
-                    profile.applyTo(Member.of(address, tx.resources().studio().zone()));
+            Member member = profile.applyTo(
+                    Member.of(address, tx.resources().studio().zone()).withLocale(actor.locale()));
             boolean exists = !tx.members().add(member, null);
             if (exists && member.hasEmail()) {
                 throw new Refusal(Code.EMAIL_TAKEN);

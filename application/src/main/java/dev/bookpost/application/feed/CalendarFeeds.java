@@ -11,6 +11,7 @@ import dev.bookpost.domain.feed.Feed;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Private calendar subscriptions. A feed never shows more than its owner may currently see. */
 @NullMarked
@@ -34,6 +36,15 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
     }
     /** Creates a feed, revoking the owner's previous link to the same calendar. */
     public IssuedFeed create(Member owner, String scopeName, String teacherName) {
+        return createIn(null, owner, scopeName, teacherName);
+    }
+
+    /**
+     * Like {@link #create}, but refuses if this session has ended meanwhile. A new password revokes the sessions and the feeds, and a
+     * feed that was on its way would otherwise outlast both.
+     */
+    @Internal
+    public IssuedFeed createIn(@Nullable String session, Member owner, String scopeName, String teacherName) {
         Feed.Scope scope =
                 Faults.readOne("scope", scopeName, Feed.Scope.MEMBER, "fault.unreadable", Feed.Scope::valueOf);
         if (scope != Feed.Scope.MEMBER) {
@@ -47,6 +58,12 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
         transactions.run(tx -> {
             tx.members().lockExisting(owner.id());
             Access.refuseIfRevoked(tx, owner);
+            if (session != null
+                    && tx.members()
+                            .findProof(Token.Purpose.SESSION, session, clock.instant())
+                            .isEmpty()) {
+                throw new Refusal(Refusal.Code.UNAUTHENTICATED);
+            }
             StudioRepositories.of(tx).feeds().put(issued.feed(), issued.token());
         });
         return issued;
@@ -57,7 +74,10 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
     }
 
     public void revoke(Member owner, UUID id) {
-        transactions.run(tx -> StudioRepositories.of(tx).feeds().remove(owner.id(), id));
+        transactions.run(tx -> {
+            Access.refuseIfRevoked(tx, owner);
+            StudioRepositories.of(tx).feeds().remove(owner.id(), id);
+        });
     }
     /** Returns the iCalendar text of a feed, in its owner's language. Use {@link #lines} for a feed of any size. */
     public String read(String token, String publicUrl) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * BookingRequest request = factory.request(desk).askedBy(annId, window);
- * bookings.bookAndView(request.callerId(), request.actor(), wish, window, allowOverlap);
+ * bookings.bookAndView(request.callerId(), request.actor(), wish, window, allowOverlap, passId);
  * }</pre>
  */
 @NullMarked

@@ -21,6 +21,7 @@ import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.internal.Newcomers;
 import dev.bookpost.application.notice.Subscriptions;
 import dev.bookpost.application.notice.internal.Calls;
+import dev.bookpost.application.notice.internal.CurrentDetails;
 import dev.bookpost.application.pass.Passes;
 import dev.bookpost.application.report.MonthlyReports;
 import dev.bookpost.application.series.WeeklySeries;
@@ -158,6 +159,10 @@ public final class UseCaseFactory {
 
     public Calls calls() {
         return new Calls(transactions, clock);
+    }
+
+    public CurrentDetails currentDetails() {
+        return new CurrentDetails(transactions, approvals, clock);
     }
 
     public Subscriptions subscriptions() {

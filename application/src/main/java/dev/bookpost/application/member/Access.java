@@ -6,6 +6,7 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.util.UUID;
 
 /** Who may do what. Use cases ask here, so it does not matter which page or call leads to them. */
@@ -49,9 +50,13 @@ public final class Access {
      */
     @Internal
     public static void refuseIfRevoked(Transaction tx, Member caller) {
-        boolean revoked = !caller.emailConfirmed() && tx.members().find(caller.email())
-                .filter(account -> account.passwordHash() != null && !account.hasUsablePassword())
-                .isPresent();
+        if (caller.emailConfirmed()) {
+            return;
+        }
+        boolean revoked = StudioRepositories.of(tx).accountLinks().filter(links -> links.isClaimed(caller)).isPresent()
+                || tx.members().find(caller.email())
+                        .filter(account -> account.passwordHash() != null && !account.hasUsablePassword())
+                        .isPresent();
         if (revoked) {
             throw new Refusal(Code.UNAUTHENTICATED);
         }

@@ -130,7 +130,10 @@ public record Accounts(
 
     /** @param session the only one that stays */
     public void signOutElsewhere(Member member, String session) {
-        transactions.run(tx -> tx.members().removeSessionsExcept(member, session));
+        transactions.run(tx -> {
+            Access.refuseIfRevoked(tx, member);
+            tx.members().removeSessionsExcept(member, session);
+        });
     }
 
     /** Returns the member's latest 5,000 emails, oldest first. */

@@ -2,6 +2,7 @@ package dev.bookpost.application.member;
 
 import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.internal.ConfirmationLinks;
+import dev.bookpost.application.member.internal.AccountClaim;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -19,6 +20,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,7 +38,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         faultsOf(profile, address)
                 .unless(Passwords.isAcceptable(password), "password", "fault.password")
                 .refuse();
-        return add(address.orElseThrow(), profile, passwords.hash(password), welcomeAt);
+        return add(address.orElseThrow(), profile, Locale.ENGLISH, passwords.hash(password), welcomeAt);
     }
 
     /** For people who book by telephone. A mail asks them to confirm their address and to choose a password. */
@@ -44,7 +46,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         Access.toRunDesk(operator);
         Optional<EmailAddress> address = Member.parseAddress(email);
         faultsOf(profile, address).refuse();
-        return add(address.orElseThrow(), profile, null, null);
+        return add(address.orElseThrow(), profile, operator.locale(), null, null);
     }
 
     private static Faults faultsOf(Profile profile, Optional<EmailAddress> address) {
@@ -54,10 +56,10 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
     }
 
     /** @param hash null: the member still has to choose a password */
-    private Member add(EmailAddress address, Profile profile, String hash, Instant welcomeAt) {
+    private Member add(EmailAddress address, Profile profile, Locale defaultLanguage, String hash, Instant welcomeAt) {
         return transactions.call(tx -> {
             Studio studio = tx.resources().studio();
-            Member member = profile.applyTo(Member.of(address, studio.zone()));
+            Member member = profile.applyTo(Member.of(address, studio.zone()).withLocale(defaultLanguage));
             if (!tx.members().add(member, hash)) {
                 throw new Refusal(Code.EMAIL_TAKEN);
             }
@@ -152,7 +154,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
                 String fault = currentPassword == null ? "fault.password.current" : "fault.password.wrong";
                 throw new Refusal(Map.of("currentPassword", fault));
             }
-            Member member = before.withConfirmed(proof.address());
+            Member member = (byMember ? before : AccountClaim.of(tx, before)).withConfirmed(proof.address());
             if (!tx.members().save(member)) {
                 throw new Refusal(Code.EMAIL_TAKEN);
             }
@@ -169,12 +171,9 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
                 tx.members().revokePassword(member);
                 askForPassword(tx, member, null);
             }
-            if (!before.emailConfirmed()) {
-                approvals.confirmHeld(tx, member);
-            }
+            updateBookings(tx, before, member);
             if (!before.email().equals(member.email())) {
                 tx.outbox().redirect(tx.bookings().idsOf(member), before.email(), member.email());
-                approvals.announceAgain(tx, member);
                 tx.outbox().add(MemberMails.emailChanged(before, tx.resources().studio()));
             }
         });
@@ -182,8 +181,15 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
 
     /** Reads the link again under the member's lock, because it may have been used or revoked in the meantime. */
     private Proof lock(Transaction tx, Purpose purpose, String token) {
-        approvals.lifecycle().lockMember(tx, read(tx, purpose, token).member().id());
+        approvals.lifecycle().lockMemberKeepingSeats(tx, read(tx, purpose, token).member().id());
         return read(tx, purpose, token);
+    }
+
+    private void updateBookings(Transaction tx, Member before, Member confirmed) {
+        approvals.afterConfirmation(tx, before, confirmed);
+        if (!confirmed.zone().equals(before.zone()) || confirmed.reminders() != before.reminders()) {
+            approvals.reminders().remindAgain(tx, null, confirmed.id());
+        }
     }
 
     /** Whether the studio added this address and its owner has not chosen a password yet. */
@@ -236,14 +242,12 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         String hash = hashOf(newPassword);
         transactions.run(tx -> {
             Member before = lock(tx, Purpose.RESET, token).member();
-            Member member = before.withConfirmed(before.email());
+            Member member = AccountClaim.of(tx, before).withConfirmed(before.email());
             tx.members().save(member);
             tx.members().setPassword(member, hash);
             tx.members().removeTokensExcept(member);
             StudioRepositories.of(tx).revokeApiTokens(member.id());
-            if (!before.emailConfirmed()) {
-                approvals.confirmHeld(tx, member);
-            }
+            updateBookings(tx, before, member);
         });
     }
 

@@ -18,7 +18,7 @@ public record Profile(String name, String phone, String locale, String timeZone,
         return new Faults()
                 .unless(name == null || Typed.line(name, LONGEST_LINE).isPresent(), "name", "fault.name")
                 .unless(phone == null || Typed.lines(phone, LONGEST_LINE).isPresent(), "phone", "fault.phone")
-                .unless(locale == null || Texts.LANGUAGES.contains(Locale.forLanguageTag(locale)),
+                .unless(locale == null || Texts.LANGUAGES.contains(language()),
                         "locale", "fault.locale")
                 .unless(timeZone == null || ZoneId.getAvailableZoneIds().contains(timeZone), "timeZone", "fault.zone");
     }
@@ -29,8 +29,13 @@ public record Profile(String name, String phone, String locale, String timeZone,
                 member.id(), member.email(), member.emailConfirmed(),
                 name == null ? member.name() : Typed.line(name, LONGEST_LINE).orElseThrow(),
                 phone == null ? member.phone() : Typed.lines(phone, LONGEST_LINE).orElseThrow(),
-                locale == null ? member.locale() : Locale.forLanguageTag(locale),
+                locale == null ? member.locale() : language(),
                 timeZone == null ? member.zone() : ZoneId.of(timeZone),
                 member.role(), requireNonNullElse(reminders, member.reminders()));
+    }
+
+    /** Drops a region, as in {@code ko-KR} or {@code ko_KR}. */
+    private Locale language() {
+        return Locale.of(Locale.forLanguageTag(locale.replace('_', '-')).getLanguage());
     }
 }

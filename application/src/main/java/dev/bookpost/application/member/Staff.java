@@ -1,5 +1,6 @@
 package dev.bookpost.application.member;
 
+import dev.bookpost.application.member.internal.AccountClaim;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
@@ -29,7 +30,8 @@ public record Staff(Transactions transactions, Passwords passwords) {
         if (tx.members().add(created, hash)) { // or there is one already
             tx.members().setLanguageChosen(created, false);
         }
-        Member member = tx.members().find(email).orElseThrow().member().withConfirmed(email).withRole(role);
+        Member found = tx.members().find(email).orElseThrow().member();
+        Member member = AccountClaim.of(tx, found).withConfirmed(email).withRole(role);
         tx.members().save(member);
         tx.members().setPassword(member, hash);
         tx.members().removeTokensExcept(member);

@@ -19,6 +19,7 @@ import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -60,8 +61,15 @@ public record PassCharges() implements BookingListener {
                 && locks.facts().terms(booking.id()).has(BookingTerms.Mark.MOVED_BY_STUDIO)) {
             return details; // it stays on its pass, even past the last day
         }
-        return covering(locks.tx(), booking.memberId(), resource, booking.slot())
-                .filter(pass -> pass.remaining() > 0 || pass.id().equals(details.passId()))
+        Optional<UUID> chosen = locks.chosenPass(booking.id());
+        List<Pass> covering = covering(locks.tx(), booking.memberId(), resource, booking.slot())
+                .toList();
+        if (moved && covering.stream().anyMatch(pass -> pass.id().equals(details.passId()))) {
+            return details;
+        }
+        return covering.stream()
+                .filter(pass ->
+                        pass.remaining() > 0 && chosen.map(pass.id()::equals).orElse(true))
                 .findFirst()
                 .map(pass -> details.withPass(pass.id()))
                 .orElseThrow(() -> new Refusal(Code.PASS_REQUIRED));

@@ -4,7 +4,7 @@ import dev.bookpost.application.booking.BookingEvent;
 import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Seats;
-import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.OfferEmail;
 import dev.bookpost.application.waitlist.internal.WaitlistTimes;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
@@ -18,26 +18,21 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.notice.Notice;
-import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
-import dev.bookpost.domain.text.Texts;
-import dev.bookpost.domain.text.Times;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -165,34 +160,9 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
         Booking offer =
                 seats.take(request, occupancy, entry.note(), BookingState.pending(until, now), BookingDetails.OFFER);
         if (member.hasEmail()) {
-            locks.tx().outbox().add(offerEmail(offer, resource, member, until, locks.facts()));
+            new OfferEmail(locks.facts()).send(offer, resource, member);
         }
         return true;
-    }
-
-    /** The text's one argument is the deadline, so the teacher is named beside the resource. */
-    private static NewMail offerEmail(
-            Booking offer, Resource resource, Member member, Instant until, BookingFacts facts) {
-        Locale locale = member.locale();
-        ZoneId zone = resource.rules().zone();
-        String teacher = facts.teacher(resource, offer.slot());
-        Notice notice = new Notice(
-                resource.studio().letterhead(locale),
-                resource.name().in(locale) + (teacher.isEmpty() ? "" : " · " + teacher),
-                zone,
-                List.of(offer.slot()),
-                new Times(new Texts(locale), zone).dayAndClock(until),
-                "/bookings/" + offer.id(),
-                offer.createdAt());
-        return new NewMail(
-                Notice.WAITLIST_OFFER,
-                offer.id(),
-                null,
-                member.email(),
-                locale,
-                notice,
-                null,
-                offer.slot().end());
     }
 
     private void end(WaitlistEntry entry, BookingLocks locks) {

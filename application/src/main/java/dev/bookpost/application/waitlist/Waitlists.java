@@ -10,6 +10,7 @@ import dev.bookpost.application.booking.Seats;
 import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Eligibility;
+import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.waitlist.internal.WaitlistTimes;
@@ -108,7 +109,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     }
 
     /** Refuses unless a free seat is all that the member lacks. */
-    private static void refuseUnlessFull(BookingLocks locks, UUID memberId, UUID resourceId, Slot slot) {
+    private void refuseUnlessFull(BookingLocks locks, UUID memberId, UUID resourceId, Slot slot) {
         Member member = locks.member(memberId).withRole(Role.MEMBER);
         Occupancy occupancy = locks.seats().occupancy(resourceId, slot);
         Code objection = WaitlistPriority.objectionTo(
@@ -116,6 +117,10 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                         new Seats.SeatRequest(member, memberId, resourceId, slot, BookingWindow.ENFORCED),
                         occupancy)
                 .orElseThrow(() -> Refusal.because(Code.WRONG_STATE, "fault.waitlist.free"));
+        if (objection == Code.ALREADY_BOOKED) {
+            Instant now = clock.instant();
+            new OwnOverlaps(locks.tx(), locks.tx().bookings().findAhead(memberId, now), now).refuse(member, slot, null);
+        }
         // If only the teacher or room is taken, there is nothing to wait for.
         boolean blocked = occupancy.fits(slot) && occupancy.isBlocked(slot);
         if (objection != Code.SLOT_TAKEN || blocked) {
@@ -133,6 +138,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                     .filter(found -> actor.role().runsDesk() || found.memberId().equals(actor.id()))
                     .orElseThrow(() -> gone);
             tx.resources().lock(entry.resourceId());
+            Access.refuseIfRevoked(tx, actor);
             if (!waitlist.remove(id)) {
                 throw gone;
             }

@@ -4,6 +4,7 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.BookingMails.Contents;
+import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.MailWords;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
@@ -61,8 +62,35 @@ public final class BookingEmails {
                     List.of(booking), policy.resource(), booking.state().fixedAt()));
         }
         if (!moved || !booking.details().movedLate()) { // the sentence about a late move has said so already
-            sentences.addAll(remarks.deadline(policy.resource(), List.of(booking)));
+            sentences.addAll(remarks.deadline(
+                    policy.resource(), List.of(booking), booking.state().fixedAt()));
         }
+        send(email, policy, wordsFor(email, policy.terms(), texts), sentences);
+    }
+
+    /**
+     * Queues an email about a booking as it is now, without a change to report. Its time must not be called off.
+     *
+     * @param opening the sentences to start with
+     */
+    public void sendCurrent(NewMail email, ChangePolicy policy, List<String> opening, Instant now) {
+        Booking booking = policy.booking();
+        Resource resource = policy.resource();
+        Texts texts = new Texts(email.locale());
+        Remarks remarks = new Remarks(facts, texts);
+        List<String> sentences = new ArrayList<>(opening);
+        sentences.addAll(remarks.releasedTime(booking, resource));
+        if (booking.state().isLive()) {
+            sentences.addAll(remarks.newLength(resource, List.of(booking.slot())));
+            sentences.addAll(remarks.teachers(resource, List.of(booking.slot())));
+        }
+        // A confirmation adds a calendar entry that later emails must update. A request stays part of its series' one
+        // decision.
+        if (booking.state().status() == Status.CONFIRMED && booking.details().seriesId() != null) {
+            facts.mark(booking.id(), Mark.EMAILED_SEPARATELY);
+        }
+        sentences.addAll(remarks.cost(List.of(booking), resource, now));
+        sentences.addAll(remarks.deadline(resource, List.of(booking), now));
         send(email, policy, wordsFor(email, policy.terms(), texts), sentences);
     }
 

@@ -99,9 +99,10 @@ public record Remarks(BookingFacts facts, Texts texts) {
         long used = count(
                 onPass,
                 booking -> booking.state().isLive() && !booking.details().waived());
+        List<Pass> charged = facts.passes(onPass);
         addCount(sentences, "remark.lost", lost);
-        addCount(sentences, "remark.used", used);
-        List<Pass> passes = facts.passes(onPass).stream()
+        addCount(sentences, "remark.used", charged.stream().allMatch(Remarks::isUsedTicket) ? 0 : used);
+        List<Pass> passes = charged.stream()
                 .filter(pass -> !pass.hasEnded(LocalDate.ofInstant(now, times.zone())))
                 .toList();
         boolean allEnded = passes.isEmpty() && !onPass.isEmpty();
@@ -113,7 +114,8 @@ public record Remarks(BookingFacts facts, Texts texts) {
         return sentences;
     }
 
-    private List<String> balance(List<Pass> passes, Times times) {
+    private List<String> balance(List<Pass> all, Times times) {
+        List<Pass> passes = all.stream().filter(pass -> !isUsedTicket(pass)).toList();
         if (passes.isEmpty()) {
             return List.of();
         }
@@ -131,15 +133,13 @@ public record Remarks(BookingFacts facts, Texts texts) {
                                 times.format("day.year", lastDay)));
     }
 
-    /** Warns about bookings of one resource that were confirmed when it was too late to cancel them for free. */
-    public List<String> deadline(Resource resource, List<Booking> bookings) {
+    /** Warns about bookings of one resource that can no longer be cancelled for free at a moment. */
+    public List<String> deadline(Resource resource, List<Booking> bookings, Instant now) {
         List<Booking> binding = bookings.stream()
                 .filter(booking -> booking.state().status() == Status.CONFIRMED)
                 // A booking's own terms are never stricter than the resource's, so most need no query.
-                .filter(booking ->
-                        resource.isLateToChange(booking, booking.state().fixedAt()))
-                .filter(booking ->
-                        facts.policy(booking, resource).isLate(booking.state().fixedAt()))
+                .filter(booking -> resource.isLateToChange(booking, now))
+                .filter(booking -> facts.policy(booking, resource).isLate(now))
                 .toList();
         if (binding.isEmpty()) {
             return List.of();
@@ -152,6 +152,11 @@ public record Remarks(BookingFacts facts, Texts texts) {
         return List.of(
                 bookings.size() == 1 ? texts.get("remark.deadline") : texts.get("remark.deadline.dates", days),
                 texts.get(onPass ? "remark.deadline.pass" : "remark.deadline.late"));
+    }
+
+    /** A pass for one visit is how a site or the desk sells a single booking, and its buyer may not know that she has a pass. */
+    private static boolean isUsedTicket(Pass pass) {
+        return pass.visits() == 1 && pass.remaining() == 0;
     }
 
     private static boolean isCharged(Booking booking) {

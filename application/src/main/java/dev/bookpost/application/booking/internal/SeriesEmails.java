@@ -63,7 +63,7 @@ public final class SeriesEmails {
         List<String> sentences = new ArrayList<>(
                 state.isLive() ? remarks.teachersAndPlace(resource, slots) : List.of(cause(state, byDesk, texts)));
         sentences.addAll(remarks.cost(dates, resource, state.fixedAt()));
-        sentences.addAll(remarks.deadline(resource, dates));
+        sentences.addAll(remarks.deadline(resource, dates, state.fixedAt()));
         // A stranger may have typed the member's own reason.
         String reason = state.reason() == null || state.cancelledBy() == BookingState.Actor.MEMBER
                 ? ""

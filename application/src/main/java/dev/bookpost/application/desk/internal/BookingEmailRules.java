@@ -2,6 +2,7 @@ package dev.bookpost.application.desk.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.outbox.internal.resend.ServiceEmails;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
@@ -77,21 +78,18 @@ record BookingEmailRules(Transaction tx) implements ServiceEmails {
         ResendRefusal.UNVERIFIABLE.throwIf(!canCheck(email.kind()));
         Booking booking = tx.bookings().find(email.reference()).orElseThrow(ResendRefusal.UNVERIFIABLE::exception);
         Member member = tx.members().findUnlessErased(booking.memberId()).orElseThrow(ResendRefusal.ERASED::exception);
-        ResendRefusal.OUTDATED.throwIf(!isStillTrue(email, booking));
+        ResendRefusal.OUTDATED.throwIf(!hasSameStatus(email, booking) || !hasSameDetails(email, booking));
         ResendRefusal.NOT_MEMBERS_ADDRESS.throwIf(!member.hasEmail());
         return member.email().value();
     }
 
-    private boolean isStillTrue(Mail email, Booking booking) {
+    private boolean hasSameStatus(Mail email, Booking booking) {
         Predicate<Booking> isThatBooking = other -> other.id().equals(booking.id());
         if (OF_ONE_BOOKING.contains(email.kind())) {
             BookingMails.Contents said = parse(email, BookingMails.Contents.class);
             // A dead email can have a link that confirms the address that it was written to.
             ResendRefusal.UNVERIFIABLE.throwIf(said.token() != null);
-            Status status = said.state().status();
-            // A new place or teacher raises the revision, and calendars would ignore the old entry.
-            boolean hasOldDetails = status == Status.CONFIRMED && said.revision() != booking.revision();
-            return !hasOldDetails && allHave(status, List.of(said.slot()), booking, isThatBooking);
+            return allHave(said.state().status(), List.of(said.slot()), booking, isThatBooking);
         }
         Status ofSeries = OF_SERIES.get(email.kind());
         return ofSeries == null
@@ -107,6 +105,19 @@ record BookingEmailRules(Transaction tx) implements ServiceEmails {
                         booking,
                         other -> Objects.equals(
                                 other.details().seriesId(), booking.details().seriesId()));
+    }
+
+    /** An email that says that a booking has ended sends nobody anywhere, so its details do not matter. */
+    private boolean hasSameDetails(Mail email, Booking booking) {
+        StatedDetails details =
+                new StatedDetails(new BookingFacts(tx), tx.resources().get(booking.resourceId()), email.locale());
+        return switch (email.kind()) {
+            case BookingMails.RECEIVED, BookingMails.CONFIRMED, BookingMails.CHANGED ->
+                details.match(parse(email, BookingMails.Contents.class));
+            case Notice.SERIES_REQUESTED, Notice.SERIES_BOOKED -> details.matchSeries(parse(email, Notice.class));
+            case Notice.WAITLIST_OFFER -> details.matchOffer(parse(email, Notice.class));
+            default -> true;
+        };
     }
 
     /** Whether, at each time, one of the described bookings has this status. They have the member and resource of the first. */
@@ -138,7 +149,7 @@ record BookingEmailRules(Transaction tx) implements ServiceEmails {
     }
 
     /** Returns the times that a notice is about. */
-    List<Slot> timesIn(Mail email) {
+    private List<Slot> timesIn(Mail email) {
         boolean isSummary = email.kind().equals(SummaryNotice.SERIES_FAILED)
                 || email.kind().equals(SummaryNotice.CANCELLATION_EXCUSED);
         return (isSummary ? parse(email, SummaryNotice.class).notice() : parse(email, Notice.class)).slots();

@@ -5,6 +5,7 @@ import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.directory.MemberDirectory;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
+import dev.bookpost.application.member.internal.AccountClaim;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
@@ -36,7 +37,9 @@ public record VerifiedMembers(Transactions transactions, Approvals approvals) {
                 .refuse();
         return transactions.call(tx -> {
             Member member = profile.applyTo(Member.of(
-                            address.orElseThrow(), tx.resources().studio().zone()))
+                                    address.orElseThrow(),
+                                    tx.resources().studio().zone())
+                            .withLocale(actor.locale()))
                     .withConfirmed(address.orElseThrow());
             if (!tx.members().add(member, null)) {
                 throw new Refusal(Code.EMAIL_TAKEN);
@@ -50,13 +53,13 @@ public record VerifiedMembers(Transactions transactions, Approvals approvals) {
         Access.toRunDesk(actor);
         profile.check().refuse();
         return transactions.call(tx -> {
-            Member before = lock(tx, id);
+            Member before = lock(tx, id, email);
             if (before.role() != Role.MEMBER) {
                 throw Refusal.because(Code.FORBIDDEN, "fault.confirmed.staff");
             }
             EmailAddress address = Member.parseAddress(email == null ? before.emailText() : email)
                     .orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));
-            Member member = profile.applyTo(before).withConfirmed(address);
+            Member member = profile.applyTo(AccountClaim.of(tx, before)).withConfirmed(address);
             if (!address.equals(before.email())) {
                 MemberDirectory.retireAddress(tx, before, member);
             }
@@ -66,8 +69,8 @@ public record VerifiedMembers(Transactions transactions, Approvals approvals) {
             if (!before.emailConfirmed()) {
                 revokeAccess(tx, member);
                 withdrawLinkEmails(tx, before);
-                approvals.confirmHeld(tx, member);
             }
+            approvals.afterConfirmation(tx, before, member);
             if (!member.equals(before)) {
                 approvals.reminders().remindAgain(tx, null, id);
             }
@@ -75,10 +78,13 @@ public record VerifiedMembers(Transactions transactions, Approvals approvals) {
         });
     }
 
-    /** A site may confirm at every sign-in. Only the first time can change a booking, and so has to lock her classes. */
-    private Member lock(Transaction tx, UUID id) {
-        if (!tx.members().findUnlessErased(id).orElseThrow(Refusal::notFound).emailConfirmed()) {
-            approvals.lifecycle().lockMember(tx, id);
+    /** A site may confirm at every sign-in. Only a newly confirmed address can affect a booking, and so has to lock her classes. */
+    private Member lock(Transaction tx, UUID id, @Nullable String email) {
+        Member member = tx.members().findUnlessErased(id).orElseThrow(Refusal::notFound);
+        if (Member.parseAddress(email == null ? member.emailText() : email)
+                .filter(member::hasConfirmed)
+                .isEmpty()) {
+            approvals.lifecycle().lockMemberKeepingSeats(tx, id);
         }
         return tx.members().lockExisting(id);
     }

@@ -7,6 +7,7 @@ import dev.bookpost.application.booking.internal.Untold;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Call;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -38,6 +40,15 @@ record OpenCalls(Transaction tx, CallRepository stored, Instant now) {
     private static final Comparator<Change> BY_START =
             Comparator.comparing(change -> change.slot().start());
 
+    /** Returns what one member has missed, apart from the news that has no email yet. */
+    static Optional<Call> stored(Transaction tx, UUID memberId, Instant now) {
+        return StudioRepositories.of(tx)
+                .calls()
+                .flatMap(calls -> new OpenCalls(tx, calls, now)
+                        .unreached(new Filter(null, null, memberId, null, null), 1).stream()
+                                .findFirst());
+    }
+
     List<Call> list(Filter filter, int limit) {
         Map<UUID, Call> calls = new LinkedHashMap<>();
         unreached(filter, limit).forEach(call -> calls.put(call.member().id(), call));
@@ -47,7 +58,12 @@ record OpenCalls(Transaction tx, CallRepository stored, Instant now) {
                 new Untold(tx, now).find(new Filter(null, filter.resourceId(), filter.memberId(), from, to))) {
             calls.merge(
                     news.member().id(),
-                    new Call(news.member(), news.changes(), List.of(news.id()), Set.of(EmailState.NOT_WRITTEN)),
+                    new Call(
+                            news.member(),
+                            news.changes(),
+                            List.of(news.id()),
+                            Set.of(EmailState.NOT_WRITTEN),
+                            List.of()),
                     OpenCalls::join);
         }
         return calls.values().stream()
@@ -89,6 +105,8 @@ record OpenCalls(Transaction tx, CallRepository stored, Instant now) {
                         .sorted(BY_START)
                         .toList(),
                 Stream.concat(one.ids().stream(), other.ids().stream()).toList(),
-                Stream.concat(one.emails().stream(), other.emails().stream()).collect(Collectors.toSet()));
+                Stream.concat(one.emails().stream(), other.emails().stream()).collect(Collectors.toSet()),
+                Stream.concat(one.bookingsToEmail().stream(), other.bookingsToEmail().stream())
+                        .toList());
     }
 }

@@ -2,6 +2,7 @@ package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.internal.ChangedSessions;
+import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.application.timetable.internal.ClassMoves.Obstacle;
 import dev.bookpost.application.timetable.internal.ClassMoves.Result;
 import dev.bookpost.domain.booking.Booking;
@@ -108,13 +109,23 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
      * a second seat in the same session, or another resource.
      */
     private boolean isBusy(Booking booking, Slot slot, List<Booking> beforeMove) {
-        return locks.tx().bookings().findAhead(booking.memberId(), now).stream()
-                .filter(other -> other.slot().overlaps(slot))
-                .anyMatch(other -> other.resourceId().equals(resource.id())
-                        ? beforeMove.stream()
-                                .noneMatch(old -> old.id().equals(other.id())
-                                        && old.slot().equals(booking.slot()))
-                        : !other.slot().overlaps(booking.slot()));
+        List<Booking> ahead = locks.tx().bookings().findAhead(booking.memberId(), now);
+        // This class's own bookings count although they are at a dropped time, because they have yet to move.
+        boolean hasOtherSession = ahead.stream()
+                .filter(other ->
+                        other.resourceId().equals(resource.id()) && other.slot().overlaps(slot))
+                .anyMatch(other -> beforeMove.stream()
+                        .noneMatch(
+                                old -> old.id().equals(other.id()) && old.slot().equals(booking.slot())));
+        List<Booking> elsewhere = ahead.stream()
+                .filter(other -> !other.resourceId().equals(resource.id())
+                        && !other.slot().overlaps(booking.slot()))
+                .toList();
+        return hasOtherSession
+                || new OwnOverlaps(locks.tx(), elsewhere, now)
+                        .with(booking.memberId(), slot)
+                        .findAny()
+                        .isPresent();
     }
 
     /** Returns the new time for an old one, unless it is closed or has started. */

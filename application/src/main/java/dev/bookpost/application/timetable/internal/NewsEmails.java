@@ -34,7 +34,7 @@ import org.jspecify.annotations.NullMarked;
  * would arrive last. The member stays on the call list instead.
  */
 @NullMarked
-record NewsEmails(BookingLocks locks, Instant now) {
+public record NewsEmails(BookingLocks locks, Instant now) {
     /** Returns the group that keeps a member's notices about one resource in order. */
     static String group(Resource resource, Member member) {
         return "news:" + resource.id() + ":" + member.id();
@@ -58,15 +58,30 @@ record NewsEmails(BookingLocks locks, Instant now) {
         news.forEach(new Untold(tx, now)::settle);
     }
 
+    /** Says that a booking's time is called off, whether or not its member has been told before. */
+    public void sendCalledOff(Booking booking, Member member) {
+        locks.tx().outbox().add(compose(member, List.of(booking), List.of(Topic.CALLED_OFF), List.of()));
+    }
+
     private NewMail compose(Member member, List<Untold.News> dates) {
-        Untold.News first = dates.getFirst();
-        Resource resource = first.resource();
+        List<Booking> revised = dates.stream()
+                .filter(Untold.News::hasNewDetails)
+                .map(date -> locks.seats().revise(locks.lock(date.booking())))
+                .toList();
+        return compose(
+                member,
+                dates.stream().map(Untold.News::booking).toList(),
+                dates.getFirst().topics(),
+                revised);
+    }
+
+    private NewMail compose(Member member, List<Booking> dates, List<Topic> topics, List<Booking> revised) {
+        Resource resource = locks.resource(dates.getFirst().resourceId());
         Locale locale = member.locale();
         BookingFacts facts = new BookingFacts(locks.tx());
-        List<Slot> slots =
-                dates.stream().map(date -> date.booking().slot()).distinct().toList();
+        List<Slot> slots = dates.stream().map(Booking::slot).distinct().toList();
         Texts texts = new Texts(locale);
-        List<String> details = first.topics().contains(Topic.CALLED_OFF)
+        List<String> details = topics.contains(Topic.CALLED_OFF)
                 ? explainCalledOff(resource, slots, texts)
                 : describe(resource, slots, new Remarks(facts, texts));
         Notice notice = new Notice(
@@ -77,17 +92,13 @@ record NewsEmails(BookingLocks locks, Instant now) {
                 String.join(" ", details),
                 "/bookings",
                 now);
-        List<Booking> revised = dates.stream()
-                .filter(Untold.News::hasNewDetails)
-                .map(date -> locks.seats().revise(locks.lock(date.booking())))
-                .toList();
         DetailsNotice contents = new DetailsNotice(
                 notice,
                 facts.emailedEntries(revised, resource, locale),
-                first.topics().stream().map(Topic::name).toList());
+                topics.stream().map(Topic::name).toList());
         return new NewMail(
                 DetailsNotice.KIND,
-                first.booking().id(),
+                dates.getFirst().id(),
                 group(resource, member),
                 member.email(),
                 locale,

@@ -16,4 +16,9 @@ public interface AccountLinkRepository {
 
     /** Revokes the unsubscribe links of all the member's reminders, including queued ones. */
     void revokeUnsubscribeLinks(Member member);
+
+    /** Records that the owner of the address has taken the account over from the person who signed up. */
+    void markClaimed(Member member);
+
+    boolean isClaimed(Member member);
 }

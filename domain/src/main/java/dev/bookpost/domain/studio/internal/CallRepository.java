@@ -87,8 +87,14 @@ public interface CallRepository {
         NOT_WRITTEN
     }
 
-    /** A member and the changes that did not reach them and still apply, by time. The ids are for {@link #close}. */
-    record Call(Member member, List<Change> changes, List<Long> ids, Set<EmailState> emails) {}
+    /**
+     * A member and the changes that did not reach them and still apply, by time.
+     *
+     * @param ids for {@link #close}
+     * @param bookingsToEmail the bookings that have not ended, and about which an email has failed
+     */
+    record Call(
+            Member member, List<Change> changes, List<Long> ids, Set<EmailState> emails, List<UUID> bookingsToEmail) {}
 
     /**
      * Follows the email with this reference that was just queued for the member. Without an address or a reference, the
@@ -116,8 +122,8 @@ public interface CallRepository {
     /** Ticks off what a call showed. Other changes, and those whose email has been sent, are still followed. */
     void close(UUID memberId, List<Long> ids);
 
-    /** Returns the failed emails behind these entries of a member, oldest first. */
-    List<UUID> failedEmails(UUID memberId, List<Long> ids);
+    /** Makes the entries about this booking that no email has delivered follow the one that was just queued about it. */
+    void followLatestEmail(UUID memberId, UUID bookingId);
 
     /** Makes the entries that followed one of these emails follow its copy. */
     void followCopy(UUID memberId, Collection<UUID> emailIds, UUID copyId);

@@ -3,6 +3,8 @@ package dev.bookpost.tests.booking;
 import static dev.bookpost.persistence.generated.tables.Studio.STUDIO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.booking.TestStudio.Person;
@@ -10,6 +12,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AllowOverlapTest extends StudioFixture {
     private static final String NO_OVERLAP = "'allowOverlap': false";
@@ -47,6 +51,69 @@ class AllowOverlapTest extends StudioFixture {
         moveWithoutOverlap(booking, 40, 42).expect(200);
         move(ann, booking, 42).expect(200);
         moveWithoutOverlap(booking, 42, 43).expect(200); // a repeat changes nothing
+    }
+
+    private UUID calledOffAt40(String how) {
+        UUID other = STUDIO.resource(
+                "'name': 'Pilates | Mat', 'capacity': 2, 'lengths': [60], 'everyMinutes': 60, 'hours': {'tue': '16:00-18:00'}");
+        book(ann, other, 40);
+        edit(other, how);
+        return other;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'closures': [{'from': '2027-03-02', 'to': '2027-03-02'}]",
+                "'hours': {'tue': '17:00-18:00'}",
+                "'archived': true"
+            })
+    void a_called_off_booking_is_no_overlap(String how) {
+        calledOffAt40(how);
+        Slot slot = new Slot(TestStudio.at(40), TestStudio.at(41));
+        assertThat(STUDIO.useCases
+                        .bookings()
+                        .atSameTime(ann.member(), new Bookings.Wish(yoga, null, slot, "", null, true)))
+                .isEmpty();
+
+        act(
+                        ann,
+                        post(ann.client(), "/api/bookings", request(yoga, 40, NO_OVERLAP))
+                                .expect(201)
+                                .text("id"),
+                        "cancel")
+                .expect(200);
+        String moved = book(ann, yoga, 44);
+        moveWithoutOverlap(moved, 40, 41).expect(200);
+        act(ann, moved, "cancel").expect(200);
+        ann.client().post("/api/series", request(yoga, 40, "'weeks': 2")).expect(201);
+    }
+
+    @Test
+    void a_called_off_booking_does_not_cost_her_the_place_on_a_waitlist() {
+        UUID single = STUDIO.resource("'capacity': 1");
+        Person bob = STUDIO.member("Bob");
+        String taken = book(bob, single, 40);
+        calledOffAt40("'archived': true");
+        join(ann, single, 40).expect(201);
+
+        act(bob, taken, "cancel").expect(200);
+
+        assertThat(bookings(ann, "resourceId")).contains(single.toString());
+        STUDIO.member("New").book(single, 40, 41).expect(409);
+    }
+
+    @Test
+    void the_refusal_names_the_other_booking() {
+        calledOffAt40("'capacity': 3");
+        String named = "Pilates ¦ Mat, starting 2027-03-02 16:00";
+
+        assertThat(post(ann.client(), "/api/bookings", request(yoga, 40, NO_OVERLAP))
+                        .text("detail"))
+                .contains(named);
+        assertThat(moveWithoutOverlap(book(ann, yoga, 44), 40, 41).text("detail"))
+                .contains(named);
+        assertThat(join(ann, yoga, 40).text("detail")).contains(named);
     }
 
     private Answer moveWithoutOverlap(String booking, int from, int to) {

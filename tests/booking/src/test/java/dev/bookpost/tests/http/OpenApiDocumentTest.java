@@ -60,7 +60,8 @@ class OpenApiDocumentTest {
                         "note",
                         "title",
                         "start",
-                        "end");
+                        "end",
+                        "passId");
     }
 
     @ParameterizedTest

@@ -18,9 +18,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.testkit.FakeGateway;
-import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
-import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
@@ -35,12 +33,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The studio's own emails are resent only to their member, and only while they are true. */
@@ -116,69 +116,82 @@ class StudioResendTest {
         return client.post("/api/outbox/" + emailId + "/resend", "");
     }
 
-    private static String resendLatest(String booking) {
-        return DESK.submit("/bookings/" + booking + "/resend");
-    }
-
-    @Test
-    void the_desk_corrects_an_address_and_sends_the_latest_email_again() {
-        String booking = book();
-        OWNER.post("/api/bookings/" + booking + "/reschedule", "{" + times(11) + "}")
-                .expect(200);
-        deliverAndBounce(BounceType.HARD);
-        assertThat(DESK.page("/bookings/" + booking)).contains("Send the latest email again");
-        assertThat(resendLatest(booking)).contains("The address is suppressed");
-
-        String address = correctAddress(member);
-
-        assertThat(resendLatest(booking)).contains("on its way to the member");
-        assertThat(resendLatest(booking)).contains("still waiting to be sent");
-        assertThat(deliver())
-                .map(mail -> mail.kind() + " " + mail.recipient())
-                .containsExactly("booking-changed " + address);
-    }
-
     @Test
     void the_call_list_follows_the_copy() {
         OWNER.post("/api/bookings/" + book() + "/cancel", "").expect(200);
         for (int round = 0; round < 2; round++) { // the first correction is wrong too
-            deliverAndBounce(BounceType.HARD);
+            UUID failed = deliverAndBounce(BounceType.HARD);
             STUDIO.useCases.factory().calls().cleanUp();
-            String list = DESK.page("/studio/day");
-            assertThat(list).contains("1 person to call", "Send again");
+            assertThat(DESK.page("/studio/day")).contains("1 person to call");
             correctAddress(member);
 
-            assertThat(DESK.submit(
-                            "/studio/calls",
-                            "member=" + member,
-                            "entries=" + Browser.valueOf("entries", list),
-                            "resend=1"))
-                    .doesNotContain("to call");
+            resend(OWNER, failed).expect(201);
+
+            assertThat(DESK.page("/studio/day")).doesNotContain("to call");
         }
         assertThat(deliver()).map(Mail::kind).containsExactly("booking-cancelled");
     }
 
     @Test
-    void simultaneous_presses_at_the_desk_queue_one_copy() throws InterruptedException {
-        String booking = book();
-        deliver();
-
-        Eventually.atOnce(6, press -> resendLatest(booking));
-
-        assertThat(deliver()).hasSize(1);
-    }
-
-    @Test
-    void a_series_is_resent_from_any_date_until_one_of_them_changes() {
+    void a_series_is_resent_until_one_of_its_dates_changes() {
         OWNER.post("/api/series", request(room, member, 9, ", 'weeks': 3")).expect(201);
         List<String> dates = STUDIO.column("select id from booking where resource_id = ? order by starts_at", room);
-        deliver();
+        UUID summary = deliver().getLast().id();
 
-        resendLatest(dates.getLast());
+        resend(OWNER, summary).expect(201);
         assertThat(deliver()).map(Mail::kind).containsExactly("series-booked");
 
         OWNER.post("/api/bookings/" + dates.get(1) + "/cancel", "").expect(200);
-        assertThat(resendLatest(dates.getLast())).contains("The booking has changed");
+        assertThat(resend(OWNER, summary).expect(409).text("detail")).contains("The booking has changed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bookings, en", "bookings, ko", "series, en", "series, ko"})
+    void a_copy_is_refused_exactly_while_it_names_another_place_or_teacher(String route, String language) {
+        String resource = "/api/resources/" + room;
+        String teacher = "Kim " + room;
+        String substitute = "{" + times(9) + ", 'teacher': '%s'}";
+        BiConsumer<String, String> set =
+                (path, body) -> assertThat(OWNER.send(path.endsWith("substitute") ? "PUT" : "PATCH", path, body)
+                                .status())
+                        .isIn(200, 204);
+        set.accept("/api/members/" + member, "{'locale': '" + language + "'}");
+        set.accept("/api/studio", "{'names': {'en': 'Studio'}, 'address': {'en': '1 Old Street'}}");
+        set.accept(resource, "{'locations': {'en': 'Hall'}, 'teacher': '" + teacher + "'}");
+        OWNER.post("/api/" + route, request(room, member, 9, route.equals("series") ? ", 'weeks': 2" : ""))
+                .expect(201);
+        UUID email = deliver().getLast().id();
+
+        for (List<String> change : List.of(
+                List.of(resource, "{'locations': {'en': 'Hall 2'}}", "{'locations': {'en': 'Hall'}}"),
+                List.of(resource, "{'locations': null}", "{'locations': {'en': 'Hall'}}"),
+                List.of(resource, "{'teacher': 'Lee " + room + "'}", "{'teacher': '" + teacher + "'}"),
+                List.of(resource, "{'teacher': null}", "{'teacher': '" + teacher + "'}"),
+                List.of(resource, "{'timeZone': 'Asia/Seoul'}", "{'timeZone': 'UTC'}"),
+                List.of(resource + "/substitute", substitute.formatted("Lee " + room), substitute.formatted(teacher)),
+                List.of("/api/studio", "{'address': {'en': '2 New Street'}}", "{'address': {'en': '1 Old Street'}}"))) {
+            set.accept(change.get(0), change.get(1));
+            assertThat(resend(OWNER, email).status()).as(change.get(1)).isEqualTo(409);
+            set.accept(change.get(0), change.get(2));
+            assertThat(resend(OWNER, email).status()).as(change.get(2)).isEqualTo(201);
+            deliver();
+        }
+    }
+
+    @Test
+    void a_copy_is_refused_if_the_substitute_that_it_names_no_longer_teaches() {
+        OWNER.send("PATCH", "/api/resources/" + room, "{'teacher': 'Kim " + room + "'}")
+                .expect(200);
+        String substitute = "/api/resources/" + room + "/substitute";
+        OWNER.send("PUT", substitute, "{" + times(9) + ", 'teacher': 'Lee " + room + "'}")
+                .expect(204);
+        OWNER.post("/api/series", request(room, member, 9, ", 'weeks': 2")).expect(201);
+        UUID summary = deliver().getLast().id();
+        resend(OWNER, summary).expect(201);
+
+        OWNER.send("PUT", substitute, "{" + times(9) + "}").expect(204);
+
+        resend(OWNER, summary).expect(409);
     }
 
     @Test
@@ -198,7 +211,7 @@ class StudioResendTest {
 
     @Test
     void only_staff_with_the_right_can_resend_and_never_to_another_address() {
-        String booking = book();
+        book();
         UUID id = deliver().getLast().id();
         Person viewer = STUDIO.person("Viewer", Role.VIEWER);
 
@@ -208,7 +221,7 @@ class StudioResendTest {
                 .expect(400);
         assertThat(STUDIO.operator.submit("/console/mails/" + id, "do=copy", "address=eve@mail.example"))
                 .contains("only go to its member");
-        List.of(viewer, STUDIO.member("Eve")).forEach(person -> person.submit("/bookings/" + booking + "/resend"));
+
         List.of(viewer, DESK).forEach(person -> person.submit("/console/mails/" + id, "do=copy"));
         ResendEmailsUseCase inOtherHost = ResendEmailsUseCase.of(
                 new Operations(store, new Operator("shop", true, true)), (mail, part) -> Optional.empty());
@@ -306,8 +319,7 @@ class StudioResendTest {
                     "insert into email_bounce (email_id, type) select id, 'SOFT' from email_history where state = 'SENT' order by seq desc limit ? on conflict do nothing",
                     random.nextInt(4));
             switch (random.nextInt(3)) {
-                case 0 -> resendLatest(booking);
-                case 1 -> assertThat(resend(OWNER, email).status()).isIn(201, 409);
+                case 0, 1 -> assertThat(resend(OWNER, email).status()).isIn(201, 409);
                 default ->
                     assertThat(STUDIO.operator.submit("/console/resend", "upTo=" + Long.MAX_VALUE))
                             .containsPattern("cop(y was|ies were) queued");

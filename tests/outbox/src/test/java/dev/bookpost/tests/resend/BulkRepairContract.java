@@ -227,7 +227,7 @@ abstract class BulkRepairContract extends OpenLossContract {
                     other.add(CompletableFuture.supplyAsync(() -> losses.confirm(question, "")));
                     Eventually.until(database::hasLockWait);
                 })
-                .sendCopy(id, CopyRequest.FIRST);
+                .sendCopy(id, new CopyRequest(null, false, 0, false));
 
         assertThat(other.getFirst().join()).contains("No emails were dismissed", "1 was skipped, because");
     }

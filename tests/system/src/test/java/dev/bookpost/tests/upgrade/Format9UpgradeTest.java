@@ -80,9 +80,14 @@ class Format9UpgradeTest extends Format8UpgradeTest {
             Browser pages = new Browser(service.operator());
             assertThat(pages.open("/console/mails/" + id + "/preview")).contains("Hello Rosa Diaz", "Weaving");
 
-            pages.send("/bookings/" + arrived.path("bookingId").asText() + "/resend");
-
+            resend(service, id).expect(201);
             assertCopyArrives(service, database, arrived);
+
+            pages.send("/bookings/" + arrived.path("bookingId").asText() + "/resend", "seenUpTo=" + Long.MAX_VALUE);
+            String current = database.value("select id from email order by seq desc limit 1");
+            assertThat(awaitEmail(service, current).getPlainText()).contains("Hello Rosa Diaz", "Weaving");
+            assertThat(database.count("email_copy where copy_id = '" + current + "'"))
+                    .isZero();
         }
     }
 

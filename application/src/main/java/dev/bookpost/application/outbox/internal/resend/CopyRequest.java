@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record CopyRequest(@Nullable EmailAddress address, boolean isCorrection, int knownCopies, boolean wasOpen) {
 
-    /** Asks for a copy to the email's recipient, unless it has one already. */
-    public static final CopyRequest FIRST = new CopyRequest(null, false, 0, false);
-
     /** Asks for a copy in any case. Takes null, or the recipient's correct address. */
     public static CopyRequest to(@Nullable EmailAddress address) {
         return new CopyRequest(address, true, Integer.MAX_VALUE, false);

@@ -1,0 +1,31 @@
+package dev.bookpost.application.member.internal;
+
+import dev.bookpost.application.member.Profile;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The owner of an address takes over an unconfirmed account, which a stranger may have opened. The caller holds the member's lock, and
+ * ends the password and the sessions.
+ */
+@NullMarked
+public final class AccountClaim {
+
+    private AccountClaim() {}
+
+    /**
+     * Makes {@link Access#refuseIfRevoked} refuse the stranger's requests, and returns the member to save, without his time zone and his
+     * choice of reminders. An account that is confirmed, or that staff added, is returned as it is.
+     */
+    public static Member of(Transaction tx, Member member) {
+        if (member.emailConfirmed()
+                || tx.members().withPassword(List.of(member)).isEmpty()) {
+            return member;
+        }
+        StudioRepositories.of(tx).accountLinks().ifPresent(links -> links.markClaimed(member));
+        return new Profile(null, null, null, tx.resources().studio().zone().getId(), true).applyTo(member);
+    }
+}

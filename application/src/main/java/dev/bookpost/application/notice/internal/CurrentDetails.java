@@ -1,0 +1,133 @@
+package dev.bookpost.application.notice.internal;
+
+import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.StatusEmail;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.waitlist.internal.Freed;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Lets the front desk email a member the current details of a booking, from its page or from the call list. */
+@NullMarked
+public record CurrentDetails(Transactions transactions, Approvals approvals, Clock clock) {
+
+    /** Why no email can be written. */
+    public enum Obstacle {
+        /** Its time is over, its hold has just run out, or its member has been erased. */
+        ENDED,
+        NO_ADDRESS,
+        SUPPRESSED;
+
+        /** Returns the key of the text that explains it. */
+        public String textKey() {
+            return "booking.resend." + name();
+        }
+
+        Refusal refusal() {
+            return Refusal.because(this == SUPPRESSED ? Refusal.Code.SUPPRESSED : Refusal.Code.WRONG_STATE, textKey());
+        }
+    }
+
+    /** Returns why {@link #send} would refuse. The caller has checked that its user may see the booking. */
+    public Optional<Obstacle> obstacle(Booking booking, Member member) {
+        return transactions.call(tx -> obstacle(new BookingFacts(tx), booking, member));
+    }
+
+    private Optional<Obstacle> obstacle(BookingFacts facts, Booking booking, Member member) {
+        Instant now = clock.instant();
+        if (!booking.slot().end().isAfter(now)
+                || booking.isOverdue(now)
+                || member.email().domain().equals(Member.ERASED_DOMAIN)) {
+            return Optional.of(Obstacle.ENDED);
+        }
+        if (!member.hasEmail()) {
+            return Optional.of(Obstacle.NO_ADDRESS);
+        }
+        Member recipient = StatusEmail.of(facts, booking, member, approvals.waitsForAddress(member), now)
+                .recipient();
+        boolean isSuppressed = !facts.tx()
+                .mailDesk()
+                .suppressedAmong(List.of(recipient.email().value()))
+                .isEmpty();
+        return isSuppressed ? Optional.of(Obstacle.SUPPRESSED) : Optional.empty();
+    }
+
+    /**
+     * Queues the email. If the booking has a newer email than the caller has seen, as after a double click, it returns false instead.
+     *
+     * @param seenUpTo the highest sequence number of the booking's emails that the caller saw. With null, only a queued email counts as new
+     */
+    public boolean send(Member actor, UUID bookingId, @Nullable Long seenUpTo) {
+        Access.toRunDesk(actor);
+        return sendIf(
+                bookingId,
+                tx -> CurrentDetailsEmail.latest(tx, bookingId)
+                        .filter(email -> seenUpTo == null
+                                ? email.finishedAt() == null && email.state() != MailState.DEAD
+                                : email.seq() > seenUpTo)
+                        .isEmpty());
+    }
+
+    /**
+     * Writes one email for each booking about which the member is on the call list because an email failed. It refuses only if it can
+     * write none. Repeating it sends nothing, because the calls then follow the new emails.
+     */
+    public void sendForCall(Member actor, UUID memberId) {
+        Access.toRunDesk(actor);
+        List<UUID> bookingIds = transactions.call(tx -> bookingsToEmail(tx, memberId));
+        List<Refusal> refusals = new ArrayList<>();
+        for (UUID id : bookingIds) {
+            try {
+                sendIf(id, tx -> bookingsToEmail(tx, memberId).contains(id));
+            } catch (Refusal refusal) {
+                refusals.add(refusal);
+            }
+        }
+        if (!refusals.isEmpty() && refusals.size() == bookingIds.size()) {
+            throw refusals.getLast();
+        }
+    }
+
+    private List<UUID> bookingsToEmail(Transaction tx, UUID memberId) {
+        return OpenCalls.stored(tx, memberId, clock.instant())
+                .map(CallRepository.Call::bookingsToEmail)
+                .orElse(List.of());
+    }
+
+    /** Tests the condition under the booking's locks. */
+    private boolean sendIf(UUID bookingId, Predicate<Transaction> isNeeded) {
+        Function<Transaction, Booking> find =
+                tx -> tx.bookings().find(bookingId).orElseThrow(Refusal::notFound);
+        return approvals
+                .lifecycle()
+                .changeInPlace(transactions, find, (tx, found) -> Freed.NOTHING, (locks, booking) -> {
+                    Optional<Obstacle> obstacle = locks.isErased(booking.memberId())
+                            ? Optional.of(Obstacle.ENDED)
+                            : obstacle(locks.facts(), booking, locks.member(booking.memberId()));
+                    if (obstacle.isPresent()) {
+                        throw obstacle.get().refusal();
+                    }
+                    if (!isNeeded.test(locks.tx())) {
+                        return false;
+                    }
+                    new CurrentDetailsEmail(locks, approvals, clock.instant()).send(booking);
+                    return true;
+                });
+    }
+}

@@ -1,0 +1,115 @@
+package dev.bookpost.application.notice.internal;
+
+import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.internal.BookingEmails;
+import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.OfferEmail;
+import dev.bookpost.application.booking.internal.StatusEmail;
+import dev.bookpost.application.booking.internal.Untold;
+import dev.bookpost.application.timetable.internal.NewsEmails;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingMails;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.CallRepository.Change;
+import dev.bookpost.domain.studio.internal.CalledOff;
+import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.text.Times;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Writes a new email from a booking as it is now. It needs no earlier email, so it is true after any change.
+ *
+ * <p>It also tells the news that the member has missed. Say that a class got a new room, and nobody was emailed. The email then points
+ * that out, {@link Untold} counts her as told, and the call list lists her only if this email fails.
+ *
+ * @param locks include the booking's resource and member
+ */
+@NullMarked
+public record CurrentDetailsEmail(BookingLocks locks, Approvals approvals, Instant now) {
+
+    /** Returns the last of the emails that told the member something about this booking. Reminders do not count. */
+    public static Optional<TrackedMail> latest(Transaction tx, UUID bookingId) {
+        return tx.outbox().about(List.of(bookingId)).reversed().stream()
+                .filter(email ->
+                        !BookingMails.isForStaff(email.kind()) && !email.kind().equals(BookingMails.REMINDER))
+                .filter(email -> email.state() != MailState.WITHDRAWN)
+                .findFirst();
+    }
+
+    /** Queues the email about a locked booking whose member has an address. */
+    public void send(Booking booking) {
+        Transaction tx = locks.tx();
+        Member member = locks.member(booking.memberId());
+        Untold untold = new Untold(tx, now);
+        Optional<Untold.News> news = untold.about(booking);
+        List<Change> untoldChanges = news.map(Untold.News::changes).orElse(List.of());
+        List<Change> missed = Stream.concat(
+                        OpenCalls.stored(tx, member.id(), now).stream().flatMap(call -> call.changes().stream()),
+                        untoldChanges.stream())
+                .filter(change -> booking.id().equals(change.bookingId()))
+                .toList();
+        // Calendars accept a new place only with a new revision.
+        write(
+                news.filter(Untold.News::hasNewDetails).isPresent()
+                        ? locks.seats().revise(booking)
+                        : booking,
+                member,
+                missed);
+        news.ifPresent(untold::settle);
+        CallRepository.follow(tx, member, booking.id(), untoldChanges);
+        StudioRepositories.of(tx).calls().ifPresent(calls -> calls.followLatestEmail(member.id(), booking.id()));
+    }
+
+    private void write(Booking booking, Member member, List<Change> missed) {
+        BookingFacts facts = locks.facts();
+        Resource resource = locks.resource(booking.resourceId());
+        StatusEmail email = StatusEmail.of(facts, booking, member, approvals.waitsForAddress(member), now);
+        if (CalledOff.of(booking, resource, now).isPresent()) {
+            new NewsEmails(locks, now).sendCalledOff(booking, email.recipient());
+        } else if (booking.state().isLive() && booking.details().offered()) {
+            new OfferEmail(facts).send(booking, resource, member);
+        } else {
+            Texts texts = new Texts(member.locale());
+            List<String> opening = booking.state().isLive()
+                    ? describe(missed, new Times(texts, resource.rules().zone()))
+                    : mentionRebooking(booking, texts);
+            new BookingEmails(facts)
+                    .sendCurrent(email.write(resource, null, false), facts.policy(booking, resource), opening, now);
+        }
+    }
+
+    /** Otherwise a confirmation for a new time or place would look like the one that the member already has. */
+    private static List<String> describe(List<Change> missed, Times times) {
+        Texts texts = times.texts();
+        String topics = missed.stream()
+                .map(change -> texts.has("news." + change.topic())
+                        ? texts.get("news." + change.topic())
+                        : texts.get(
+                                "call." + change.topic(),
+                                change.movedFrom() == null ? "" : times.dayAndClock(change.movedFrom())))
+                .distinct()
+                .collect(Collectors.joining(" · "));
+        return topics.isEmpty() ? List.of() : List.of(texts.get("remark.news", topics));
+    }
+
+    /** A member who has booked the same time again would take this email to be about that booking. */
+    private List<String> mentionRebooking(Booking ended, Texts texts) {
+        boolean hasAnother = locks.tx().bookings().findAhead(ended.memberId(), now).stream()
+                .anyMatch(other -> other.resourceId().equals(ended.resourceId())
+                        && other.slot().overlaps(ended.slot()));
+        return hasAnother ? List.of(texts.get("remark.rebooked")) : List.of();
+    }
+}

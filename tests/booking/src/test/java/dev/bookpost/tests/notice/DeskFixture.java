@@ -1,0 +1,128 @@
+package dev.bookpost.tests.notice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.application.desk.internal.StudioResends;
+import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.Providers;
+import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.OutboxRuntime;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.tests.Browser;
+import dev.bookpost.tests.Client;
+import dev.bookpost.tests.booking.MovableClock;
+import dev.bookpost.tests.booking.QueuedEmails;
+import dev.bookpost.tests.booking.TestStudio;
+import dev.bookpost.tests.booking.TestStudio.Person;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.simplejavamail.api.email.Email;
+
+/** A studio that keeps no contents, as with {@code BOOKPOST_KEEP_CONTENTS=0s}, and a member whom the desk added. */
+abstract class DeskFixture {
+
+    /** Emails expire by the database's clock, so the studio starts at the real time. */
+    static final MovableClock CLOCK = new MovableClock();
+
+    static final TestStudio STUDIO = new TestStudio("current_details", CLOCK, 1_000, true);
+    static final Client OWNER = STUDIO.operator.client();
+    static final Person DESK = STUDIO.person("Desk", Role.FRONT_DESK);
+
+    final Instant midnight = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(5));
+    final JooqOutboxStore store = new JooqOutboxStore(STUDIO.pool, null);
+    final String member = OWNER.post(
+                    "/api/members", "{'name': 'Una', 'email': '" + TestStudio.newEmail() + "', 'emailConfirmed': true}")
+            .expect(201)
+            .text("id");
+
+    private final OutboxRuntime runtime = new OutboxRuntime(
+            new OutboxOptions.Builder().keepContents(Duration.ZERO).build(),
+            store,
+            Clock.systemUTC(),
+            StudioResends.KEPT_KINDS);
+
+    @BeforeEach
+    void startAfresh() {
+        CLOCK.now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        STUDIO.db.execute("update member_token set expires_at = now() + interval '30 days' where purpose = 'SESSION'");
+        STUDIO.db.execute("truncate resource, email_outbox, email_history, email_bounce cascade");
+        STUDIO.db.execute("update studio set address = '{}'");
+    }
+
+    String times(int hour) {
+        return "'start': '%s', 'end': '%s'"
+                .formatted(midnight.plus(Duration.ofHours(hour)), midnight.plus(Duration.ofHours(hour + 1L)));
+    }
+
+    String request(UUID resource, Object memberId, int hour, String more) {
+        return "{'resourceId': '%s', 'memberId': '%s', %s%s}".formatted(resource, memberId, times(hour), more);
+    }
+
+    String book(UUID resource, int hour) {
+        return OWNER.post("/api/bookings", request(resource, member, hour, ""))
+                .expect(201)
+                .text("id");
+    }
+
+    static void patch(String path, String fields) {
+        OWNER.send("PATCH", "/api/" + path, "{" + fields + "}").expect(200);
+    }
+
+    String closedAllDay() {
+        return "'closures': [{'from': '%1$s', 'to': '%1$s', 'reason': 'Burst pipe'}]"
+                .formatted(LocalDate.ofInstant(midnight, ZoneOffset.UTC));
+    }
+
+    String correctAddress() {
+        String address = TestStudio.newEmail();
+        patch("members/" + member, "'email': '" + address + "'");
+        return address;
+    }
+
+    List<Mail> deliver() {
+        FakeGateway gateway = new FakeGateway();
+        runtime.sendDue(Providers.unnamed(gateway), new DispatchObserver() {});
+        return gateway.given();
+    }
+
+    void deliverAndBounce() {
+        deliver().forEach(email -> store.bounces().add(email.id(), BounceType.HARD, "5.1.1"));
+    }
+
+    /** Returns what the button's form sends. */
+    static String formOf(String booking) {
+        return "seenUpTo=" + Browser.valueOf("seenUpTo", DESK.page("/bookings/" + booking));
+    }
+
+    /** Sends what is queued, presses the button, and returns the one email that this queues. */
+    Email press(String booking) {
+        deliver();
+        assertThat(DESK.submit("/bookings/" + booking + "/resend", formOf(booking)))
+                .contains("on its way to the member");
+        List<Email> queued = queued();
+        assertThat(queued).hasSize(1);
+        return queued.getFirst();
+    }
+
+    static List<Email> queued() {
+        return STUDIO.db
+                .fetch("select * from email_outbox where kind <> 'booking-reminder' order by seq")
+                .map(QueuedEmails::compose);
+    }
+
+    static String recipientOf(Email email) {
+        assertThat(email.getRecipients()).hasSize(1);
+        return email.getRecipients().getFirst().getAddress();
+    }
+}
