@@ -348,7 +348,7 @@ class ResendBrowserTest {
                 .map(email -> email.getRecipients().getFirst().getAddress())
                 .doesNotHaveDuplicates();
         browser.open(owner, "/bookings/" + bookings.getFirst())
-                .press("Send the latest email again")
+                .press("Email the current details")
                 .save("resend-booking");
         assertThat(arrived(EMAILS + 2)).hasSize(EMAILS + 2);
         browser.open(owner, "/console/mails").press("Booking confirmed").save("resend-service-email");
