@@ -124,8 +124,8 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
 
     @Internal
     @Override
-    public List<Resource> lockDuring(UUID id, Slot slot) {
-        return new ScheduleLocks(db).lockDuring(id, slot);
+    public List<Resource> lockDuring(UUID id, List<Slot> slots) {
+        return new ScheduleLocks(db).lockDuring(id, slots);
     }
 
     @Internal

@@ -13,6 +13,8 @@ import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -24,8 +26,8 @@ import org.jspecify.annotations.NullMarked;
  * The locks that keep a teacher or room from being booked twice. A resource that names either is called shared.
  *
  * <p>A new booking from 18:30 to 19:20 locks its resource's row, the schedule in shared mode, and the hours 18 and 19 (UTC). So do
- * cancelling it and joining its waitlist. Moves, series and changes to timetables take the wide lock: the rows of all shared resources, and
- * the schedule exclusively. Leaving a waitlist frees no seat, so it locks only one row.
+ * cancelling it and joining its waitlist. A move locks the hours of both its times. Series and changes to timetables take the wide lock:
+ * the rows of all shared resources, and the schedule exclusively. Leaving a waitlist frees no seat, so it locks only one row.
  *
  * <p>The rows exclude processes of release 0.8, which take no advisory locks. The schedule excludes bookings of a resource that became
  * shared after those rows were chosen. Adding a shared resource, or making one shared, takes the wide lock too, and so waits for a 0.8
@@ -42,8 +44,8 @@ record ScheduleLocks(DSLContext db) {
     private static final int HOUR = 0x6270_0002;
     private static final int BOOKING_ID = 0x6270_0003;
 
-    private static final Field<Long> FIRST_SECOND = DSL.param("first_second", Long.class);
-    private static final Field<Long> LAST_SECOND = DSL.param("last_second", Long.class);
+    private static final Field<String> FIRST_SECONDS = DSL.param("first_seconds", String.class);
+    private static final Field<String> LAST_SECONDS = DSL.param("last_seconds", String.class);
     private static final Field<Integer> HASH = DSL.param("hash", Integer.class);
     private static final Condition IS_THIS = RESOURCE.ID.eq(parameter(RESOURCE.ID));
     private static final Condition IS_WANTED = RESOURCE.ID.eq(DSL.any(RESOURCE_IDS));
@@ -61,7 +63,7 @@ record ScheduleLocks(DSLContext db) {
             new SqlTemplate(SQL.select(lock(SCHEDULE, DSL.inline(0))).where(ANY_IS_SHARED));
     private static final SqlTemplate LOCK_BOOKING_ID = new SqlTemplate(SQL.select(lock(BOOKING_ID, HASH)));
 
-    List<Resource> lockDuring(UUID resourceId, Slot slot) {
+    List<Resource> lockDuring(UUID resourceId, List<Slot> slots) {
         ResourceRows locked = new ResourceRows();
         SqlTemplate.fetchTogether(List.of(
                 LOCK_ROW.on(db).bind(RESOURCE.ID, resourceId).onRow(locked::add),
@@ -69,9 +71,15 @@ record ScheduleLocks(DSLContext db) {
                 LOCK_HOURS
                         .on(db)
                         .bind(RESOURCE.ID, resourceId)
-                        .bind(FIRST_SECOND, slot.start().getEpochSecond())
-                        .bind(LAST_SECOND, slot.end().getEpochSecond() - 1)));
+                        .bind(FIRST_SECONDS, asArray(slots, slot -> slot.start().getEpochSecond()))
+                        .bind(LAST_SECONDS, asArray(slots, slot -> slot.end().getEpochSecond() - 1))));
         return locked.toList();
+    }
+
+    private static String asArray(List<Slot> slots, ToLongFunction<Slot> second) {
+        return slots.stream()
+                .map(slot -> Long.toString(second.applyAsLong(slot)))
+                .collect(Collectors.joining(",", "{", "}"));
     }
 
     List<Resource> lockWithShared(Collection<UUID> resourceIds) {
@@ -96,11 +104,14 @@ record ScheduleLocks(DSLContext db) {
     /** Reads the break from the locked row. The time has not been validated yet, so its hour may not fit an integer. */
     private static SqlTemplate lockHours() {
         Field<Long> hour = DSL.field("epoch_hour", Long.class);
+        Table<?> slots = DSL.table(
+                "unnest(cast({0} as bigint[]), cast({1} as bigint[])) as slot (first_second, last_second)",
+                FIRST_SECONDS, LAST_SECONDS);
         Table<?> hours = DSL.table(
-                "generate_series({0} / 3600, ({1} + {2} * 60) / 3600) as epoch_hour",
-                FIRST_SECOND, LAST_SECOND, RESOURCE.BREAK_MINUTES);
+                "generate_series(first_second / 3600, (last_second + {0} * 60) / 3600) as epoch_hour",
+                RESOURCE.BREAK_MINUTES);
         return new SqlTemplate(SQL.select(lock(HOUR, hour.mod(Integer.MAX_VALUE).cast(Integer.class)))
-                .from(RESOURCE, hours)
+                .from(RESOURCE, slots, hours)
                 .where(IS_THIS, IS_SHARED)
                 .orderBy(hour));
     }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -90,13 +91,10 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             Projection<R> result) {
         Access.toBook(actor, actor.id());
         TimeChecks.checkOverride(actor, window);
-        Function<Transaction, R> move = tx -> {
-            Booking found = Bookings.visible(tx, actor, id);
-            BookingLocks locks = lifecycle()
-                    .lockToChange(tx, found.resourceId(), List.of(found.memberId()), Freed.seatsOf(List.of(found)));
+        BiFunction<BookingLocks, Booking, R> move = (locks, booking) -> {
+            Transaction tx = locks.tx();
             Access.refuseIfRevoked(tx, actor);
-            Resource resource = TimeChecks.asOffered(locks.resource(found.resourceId()), actor, window);
-            Booking booking = locks.lock(found);
+            Resource resource = TimeChecks.asOffered(locks.resource(booking.resourceId()), actor, window);
             checkRevision(booking, seen);
             refuseUnlessAhead(actor, booking);
             if (booking.slot().equals(slot)) {
@@ -128,7 +126,8 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             BookingEvent event = new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved));
             return result.of(locks::view, lifecycle().apply(locks, event));
         };
-        return checks().takeTime(slot, () -> transactions.callAsWriter(move));
+        NarrowChanges changes = new NarrowChanges(transactions, lifecycle());
+        return checks().takeTime(slot, () -> changes.move(tx -> Bookings.visible(tx, actor, id), slot, move));
     }
 
     private Booking recordMover(BookingLocks locks, Member actor, Booking before, Booking moved) {

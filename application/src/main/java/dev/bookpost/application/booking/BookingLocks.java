@@ -64,13 +64,14 @@ public final class BookingLocks {
         }
     }
 
-    void lockResourceDuring(UUID id, Slot slot) {
-        tx.resources().lockDuring(id, slot).forEach(resource -> resources.put(resource.id(), resource));
+    /** Only the first slot is the {@link #lockedPeriod}. A move gives the time that it frees, and then the one that it takes. */
+    void lockResourceDuring(UUID id, List<Slot> slots) {
+        tx.resources().lockDuring(id, slots).forEach(resource -> resources.put(resource.id(), resource));
         if (!resources.containsKey(id)) {
             throw Refusal.notFound();
         }
         if (resource(id).requirements().isShared()) {
-            lockedPeriod = resource(id).rules().withBreak(slot);
+            lockedPeriod = resource(id).rules().withBreak(slots.getFirst());
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Runs a change to one time under hour locks, so that other resources can be changed in other hours meanwhile.
+ * Runs a change to one booking or time under hour locks, so that other resources can be changed in other hours meanwhile.
  *
  * <p>Those locks can turn out to be too narrow. For example, a cancellation from 18:00 to 19:00 finds someone waiting from 18:00 to 20:00.
  * Adding a lock could deadlock, so the transaction is then rolled back, and runs again under the wide lock.
@@ -34,10 +34,8 @@ record NarrowChanges(Transactions transactions, BookingLifecycle lifecycle) {
             if (!narrow || isLong(slot)) {
                 return work.apply(lifecycle.lockToBook(tx, resourceId, memberIds));
             }
-            BookingLocks locks = lockHours(tx, resourceId, slot);
-            if (!tx.bookings().findOverdue(resourceId, lifecycle.now(), 1).isEmpty()) {
-                throw new WideLockNeeded(); // The expired hold can be at any time.
-            }
+            BookingLocks locks = lockHours(tx, resourceId, List.of(slot));
+            restartIfAHoldHasExpired(tx, resourceId);
             locks.lockMembers(memberIds.stream());
             return work.apply(locks);
         });
@@ -55,14 +53,41 @@ record NarrowChanges(Transactions transactions, BookingLifecycle lifecycle) {
                 BookingLocks locks = lifecycle.lockFor(tx, List.of(found), freed);
                 return change.apply(locks, locks.lock(found));
             }
-            BookingLocks locks = lockHours(tx, found.resourceId(), found.slot());
-            lifecycle.lockWithWaiting(locks, Stream.of(found.memberId()), freed);
-            Booking booking = locks.lock(found);
-            if (!booking.slot().equals(found.slot())) {
-                throw new WideLockNeeded(); // It was moved while we waited, so we hold the wrong hours.
-            }
-            return change.apply(locks, booking);
+            BookingLocks locks = lockHours(tx, found.resourceId(), List.of(found.slot()));
+            return change.apply(locks, lockUnmoved(locks, found, freed));
         });
+    }
+
+    /** Runs a move, which frees its booking's time as a cancellation does, and takes another as a new booking does. */
+    <R> R move(Function<Transaction, Booking> find, Slot target, BiFunction<BookingLocks, Booking, R> move) {
+        return run((tx, narrow) -> {
+            Booking found = find.apply(tx);
+            Freed freed = Freed.seatsOf(List.of(found));
+            if (!narrow || isLong(found.slot()) || isLong(target)) {
+                BookingLocks locks = lifecycle.lockToChange(tx, found.resourceId(), List.of(found.memberId()), freed);
+                return move.apply(locks, locks.lock(found));
+            }
+            BookingLocks locks = lockHours(tx, found.resourceId(), List.of(found.slot(), target));
+            restartIfAHoldHasExpired(tx, found.resourceId());
+            return move.apply(locks, lockUnmoved(locks, found, freed));
+        });
+    }
+
+    /** Its seat must be freed before one is taken, and can be at any time. */
+    private void restartIfAHoldHasExpired(Transaction tx, UUID resourceId) {
+        if (!tx.bookings().findOverdue(resourceId, lifecycle.now(), 1).isEmpty()) {
+            throw new WideLockNeeded();
+        }
+    }
+
+    /** Locks the members, and then the booking. */
+    private Booking lockUnmoved(BookingLocks locks, Booking found, Freed freed) {
+        lifecycle.lockWithWaiting(locks, Stream.of(found.memberId()), freed);
+        Booking booking = locks.lock(found);
+        if (!booking.slot().equals(found.slot())) {
+            throw new WideLockNeeded(); // It was moved while we waited, so we hold the wrong hours.
+        }
+        return booking;
     }
 
     private <R> R run(BiFunction<Transaction, Boolean, R> attempt) {
@@ -73,9 +98,9 @@ record NarrowChanges(Transactions transactions, BookingLifecycle lifecycle) {
         }
     }
 
-    private BookingLocks lockHours(Transaction tx, UUID resourceId, Slot slot) {
+    private BookingLocks lockHours(Transaction tx, UUID resourceId, List<Slot> slots) {
         BookingLocks locks = new BookingLocks(tx, lifecycle);
-        locks.lockResourceDuring(resourceId, slot);
+        locks.lockResourceDuring(resourceId, slots);
         return locks;
     }
 

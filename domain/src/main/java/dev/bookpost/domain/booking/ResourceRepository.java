@@ -52,9 +52,9 @@ public interface ResourceRepository {
         return ids.stream().sorted().map(this::lock).toList();
     }
 
-    /** Locks a resource, and keeps others from taking a teacher or room during the slot and its break. Returns what it locked. */
+    /** Locks a resource, and keeps others from taking a teacher or room during the slots and their breaks. Returns what it locked. */
     @Internal
-    default List<Resource> lockDuring(UUID id, Slot slot) {
+    default List<Resource> lockDuring(UUID id, List<Slot> slots) {
         return lockWithShared(List.of(id));
     }
 

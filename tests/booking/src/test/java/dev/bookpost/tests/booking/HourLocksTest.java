@@ -24,6 +24,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who waits for a new booking, and whom it waits for. */
 @Tag("slow")
@@ -55,18 +57,35 @@ class HourLocksTest extends LockFixture {
                 .isEqualTo(new Second(false, 201));
     }
 
-    @Test
-    void a_resource_that_is_added_during_a_move_waits_for_the_move() {
+    @ParameterizedTest
+    @CsvSource({"40, true, 201", "44, false, 201", "47, true, 409"})
+    void a_move_locks_the_hours_of_both_its_times_and_no_others(int hour, boolean waits, int status) {
         String booking = book(ann, yoga, 40);
-        assertThat(during(() -> move(ann, booking, 47).expect(200), () -> ben.book(STUDIO.resource(teacher), 47, 48)))
+
+        assertThat(during(() -> move(ann, booking, 47).expect(200), () -> ben.book(pilates, hour, hour + 1)))
+                .isEqualTo(new Second(waits, status));
+    }
+
+    @Test
+    void a_move_that_expires_a_hold_takes_the_wide_lock() {
+        String booking = book(ann, yoga, 40);
+        makeOverdue(book(ben, yoga, 47));
+
+        assertWide(() -> move(ann, booking, 47).expect(200));
+    }
+
+    @Test
+    void a_resource_that_is_added_during_a_wide_change_waits_for_it() {
+        String booking = book(ann, yoga, 40);
+        assertThat(during(() -> moveForLong(booking), () -> ben.book(STUDIO.resource(teacher), 47, 48)))
                 .isEqualTo(new Second(true, 409));
     }
 
     @Test
-    void a_resource_that_an_earlier_release_shares_during_a_move_waits_for_the_move() {
+    void a_resource_that_an_earlier_release_shares_during_a_wide_change_waits_for_it() {
         String booking = book(ann, yoga, 40);
         UUID plain = STUDIO.resource("'capacity': 1");
-        Second second = during(() -> move(ann, booking, 47).expect(200), () -> {
+        Second second = during(() -> moveForLong(booking), () -> {
             STUDIO.db.execute(
                     "update resource set teacher = (select teacher from resource where id = ?) where id = ?",
                     yoga,
@@ -142,6 +161,13 @@ class HourLocksTest extends LockFixture {
         assertThatThrownBy(() -> STUDIO.useCases.bookings().book(ann.member(), wish))
                 .isInstanceOfSatisfying(
                         Refusal.class, refusal -> assertThat(refusal.code()).isEqualTo(Refusal.Code.TOO_FAR_AHEAD));
+    }
+
+    /** Over twelve hours, so it takes the wide lock. */
+    private void moveForLong(String booking) {
+        ann.client()
+                .post("/api/bookings/" + booking + "/reschedule", TestStudio.times(35, 48))
+                .expect(200);
     }
 
     private static void makeOverdue(String booking) {

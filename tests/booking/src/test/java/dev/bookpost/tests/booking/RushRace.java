@@ -296,9 +296,9 @@ public final class RushRace {
         List<CompletableFuture<Answer>> answers = db.transactionResult(transaction -> {
             transaction.dsl().fetch("select 1 from member where id = ?::uuid for update", member);
             CompletableFuture<Answer> moved = sendLater(move, 1);
-            awaitBlockedBy(transaction.dsl());
+            String first = awaitBlockedBy(transaction.dsl());
             CompletableFuture<Answer> cancelled = sendLater(cancel, 0);
-            Eventually.until(() -> blocked() > 1);
+            Eventually.until(() -> !blockedBy(first).isEmpty());
             return List.of(moved, cancelled);
         });
         wave(i -> booking(addMember(), rivals.get(i / 2 % 2), i < 4 ? 0 : 2));
@@ -328,9 +328,9 @@ public final class RushRace {
         List<CompletableFuture<Answer>> answers = db.transactionResult(transaction -> {
             transaction.dsl().fetch("select 1 from member_pass where id = ?::uuid for update", newcomer);
             CompletableFuture<Answer> booked = sendLater(booking(newcomer, rival, 1), 1);
-            awaitBlockedBy(transaction.dsl());
+            String first = awaitBlockedBy(transaction.dsl());
             CompletableFuture<Answer> cancelled = sendLater(cancel, 0);
-            Eventually.until(() -> cancelled.isDone() || blocked() > 1);
+            Eventually.until(() -> cancelled.isDone() || !blockedBy(first).isEmpty());
             return List.of(booked, cancelled);
         });
 
@@ -359,11 +359,17 @@ public final class RushRace {
                 .extracting(Answer::status)
                 .doesNotContain(201);
         assertBooked(waiting);
+        assertThat(column(
+                        "select distinct xmin::text from booking where member_id = ?::uuid or resource_id = ?::uuid",
+                        waiting,
+                        rivals.getLast().id()))
+                .as("promoted in the transaction of the cancellation, and not by a review")
+                .hasSize(1);
     }
 
     private void assertBooked(String member) {
         assertThat(column("select status from booking where member_id = ?::uuid", member))
-                .as("promoted by the change that freed the seat")
+                .as("promoted")
                 .containsExactly("CONFIRMED");
     }
 
@@ -376,18 +382,16 @@ public final class RushRace {
                 () -> send(request, process), task -> Thread.ofPlatform().start(task));
     }
 
-    /** Counts the transactions that wait for a lock. */
-    private int blocked() {
-        return column(
-                        "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
-                .size();
+    /** Returns the backends that wait for a lock of this one. A scheduled job that waits for another one is not among them. */
+    private List<String> blockedBy(String pid) {
+        return column("select pid from pg_stat_activity where ?::int = any(pg_blocking_pids(pid))", pid);
     }
 
-    /** A scheduled job that waits for another one does not count. */
-    private void awaitBlockedBy(DSLContext transaction) {
-        int pid = transaction.fetchSingle("select pg_backend_pid()").get(0, Integer.class);
-        Eventually.until(() -> !column("select pid from pg_stat_activity where ? = any(pg_blocking_pids(pid))", pid)
-                .isEmpty());
+    /** Returns the backend that has come to wait for this transaction. */
+    private String awaitBlockedBy(DSLContext transaction) {
+        String pid = transaction.fetchSingle("select pg_backend_pid()").get(0, String.class);
+        Eventually.until(() -> !blockedBy(pid).isEmpty());
+        return blockedBy(pid).getFirst();
     }
 
     private List<Answer> wave(IntFunction<Request> next) throws InterruptedException {

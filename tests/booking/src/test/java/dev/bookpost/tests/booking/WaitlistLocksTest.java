@@ -89,6 +89,44 @@ class WaitlistLocksTest extends LockFixture {
     }
 
     @Test
+    void a_move_that_promotes_beyond_its_hours_takes_the_wide_lock() {
+        String booking = book(ann, yoga, 40);
+        cleo.client().post("/api/waitlist", TestStudio.request(yoga, 40, 42)).expect(201);
+        assertThat(during(() -> move(ann, booking, 50).expect(200), () -> ben.book(pilates, 41, 42)))
+                .isEqualTo(new Second(true, 409));
+        assertThat(bookings(cleo, "status")).containsExactly("CONFIRMED");
+    }
+
+    @Test
+    void a_move_gives_its_teacher_to_the_waitlist_of_another_resource_at_once() {
+        leaveWaitingForFreeSeat(cleo, pilates);
+        String booking = book(ann, yoga, 40);
+        issue(cleo, "'visits': 1");
+
+        move(ann, booking, 50).expect(200);
+
+        assertThat(bookings(cleo, "status")).containsExactly("CONFIRMED");
+    }
+
+    @Test
+    void confirming_an_address_locks_nobody_who_is_waiting() {
+        book(ben, yoga, 40);
+        join(ann, yoga, 40).expect(201);
+        STUDIO.db.execute(
+                "update member set email_confirmed = false where id = ?",
+                ben.member().id());
+
+        STUDIO.db.transaction(transaction -> {
+            transaction
+                    .dsl()
+                    .fetch(
+                            "select 1 from member where id = ? for update",
+                            ann.member().id());
+            OWNER.send("PATCH", path(ben), "{'emailConfirmed': true}").expect(200);
+        });
+    }
+
+    @Test
     void a_freed_teacher_goes_to_the_waitlist_of_another_resource_at_once() {
         leaveWaitingForFreeSeat(cleo, pilates);
         String booking = book(ann, yoga, 40);
