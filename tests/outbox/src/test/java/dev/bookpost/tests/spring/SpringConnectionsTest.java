@@ -183,6 +183,30 @@ class SpringConnectionsTest extends SpringHost {
         assertThat(awaitAccepted(2)).hasSize(2);
     }
 
+    /** A send from a bean's constructor creates the outbox on that thread. */
+    @Test
+    void an_outbox_that_is_created_on_a_routed_thread_still_uses_the_default_database() {
+        Sql other = Sql.emptyDatabase();
+        HikariDataSource otherPool = pool(other.url(), 2);
+        DataSource router = new DelegatingDataSource(pool) {
+            @Override
+            public DataSource getTargetDataSource() {
+                return ROUTE.get() == null ? pool : otherPool;
+            }
+        };
+
+        ROUTE.set("other");
+        try {
+            start(router, beans -> {});
+            send();
+        } finally {
+            ROUTE.remove();
+        }
+
+        assertThat(other.count("pg_namespace where nspname = 'bookpost'")).isZero();
+        assertThat(awaitAccepted(1)).hasSize(1);
+    }
+
     @Test
     void a_transaction_of_another_data_source_is_told_which_manager_to_use() {
         start();

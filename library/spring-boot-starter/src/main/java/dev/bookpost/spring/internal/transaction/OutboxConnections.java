@@ -74,13 +74,9 @@ public final class OutboxConnections implements AutoCloseable {
         };
     }
 
-    /** Throws if the database is unavailable. Otherwise it remembers the usual URL, which then never has to be checked. */
+    /** Throws if the database is unavailable. */
     public void connect() throws SQLException {
-        try (Connection connection = borrow(primaryOrCallersTarget())) {
-            if (sendsFromPrimaryOnly) {
-                urlsOf(primary()).add(connection.getMetaData().getURL());
-            }
-        }
+        getConnection().close();
     }
 
     DataSource application() {
