@@ -3,7 +3,7 @@ package dev.bookpost.application.booking;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
-import dev.bookpost.application.notice.internal.CurrentDetailsEmail;
+import dev.bookpost.application.notice.internal.FailedDetails;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
@@ -17,8 +17,6 @@ import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
@@ -112,12 +110,7 @@ public record Approvals(
     /** To be called when a member's address was corrected, for bookings of which the old one refused the last mail. */
     public void announceAgain(Transaction tx, Member member) {
         BookingLocks locks = lifecycle.lockMemberKeepingSeats(tx, member.id());
-        tx.bookings().lockAhead(member, clock.instant()).stream()
-                .filter(booking -> CurrentDetailsEmail.latest(tx, booking.id())
-                        .filter(last -> last.state() == MailState.DEAD || last.reason() == Reason.SUPPRESSED
-                                || last.bounced())
-                        .isPresent())
-                .forEach(new CurrentDetailsEmail(locks, this, clock.instant())::send);
+        new FailedDetails(locks, this, clock.instant()).sendAgain(member);
     }
 
     /** To be called when a member has been saved with a confirmed address, which may be the one that they had. */

@@ -186,9 +186,8 @@ public final class BookingLifecycle {
 
     private BookingLocks lockMember(Transaction tx, UUID memberId, Function<List<Booking>, Freed> frees) {
         BookingLocks locks = new BookingLocks(tx, this);
-        // The member may have booked another resource while we waited, so this runs twice. That rare lock is out of
-        // order; if it
-        // deadlocks, the transaction is retried.
+        // This runs twice, because the member may have booked another resource while we waited.
+        // That rare lock is out of order. If it deadlocks, the transaction is retried.
         for (int round = 0; round < 2; round++) {
             List<Booking> upcoming = tx.bookings().findAhead(memberId, clock.instant());
             locks.lockResources(upcoming.stream().map(Booking::resourceId));

@@ -86,7 +86,7 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         }
         Filter sameTime = new Filter(null, null, memberId, slot.start(), slot.end());
         return transactions.call(tx -> new OwnOverlaps(tx, List.copyOf(tx.bookings().withMembers(sameTime).keySet()), clock.instant())
-                .with(memberId, slot)
+                .overlapping(memberId, slot)
                 .filter(booking -> !booking.id().equals(id))
                 .findFirst());
     }

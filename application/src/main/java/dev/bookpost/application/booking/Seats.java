@@ -100,10 +100,10 @@ public final class Seats {
     /** Returns why a member's upcoming bookings rule out another one. */
     static Optional<Code> objectionFromUpcoming(
             OwnOverlaps ahead, UUID memberId, Role actorRole, Resource resource, Slot slot) {
-        if (ahead.with(memberId, slot).findAny().isPresent()) {
+        if (ahead.overlapping(memberId, slot).findAny().isPresent()) {
             return Optional.of(Code.ALREADY_BOOKED);
         }
-        return !actorRole.runsDesk() && Approvals.isAtLimit(ahead.of(memberId), resource)
+        return !actorRole.runsDesk() && Approvals.isAtLimit(ahead.bookingsOf(memberId), resource)
                 ? Optional.of(Code.TOO_MANY_BOOKINGS)
                 : Optional.empty();
     }

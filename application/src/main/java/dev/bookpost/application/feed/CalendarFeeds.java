@@ -36,7 +36,7 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
     }
     /** Creates a feed, revoking the owner's previous link to the same calendar. */
     public IssuedFeed create(Member owner, String scopeName, String teacherName) {
-        return createIn(null, owner, scopeName, teacherName);
+        return createForSession(null, owner, scopeName, teacherName);
     }
 
     /**
@@ -44,7 +44,7 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
      * feed that was on its way would otherwise outlast both.
      */
     @Internal
-    public IssuedFeed createIn(@Nullable String session, Member owner, String scopeName, String teacherName) {
+    public IssuedFeed createForSession(@Nullable String session, Member owner, String scopeName, String teacherName) {
         Feed.Scope scope =
                 Faults.readOne("scope", scopeName, Feed.Scope.MEMBER, "fault.unreadable", Feed.Scope::valueOf);
         if (scope != Feed.Scope.MEMBER) {
@@ -75,6 +75,7 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
 
     public void revoke(Member owner, UUID id) {
         transactions.run(tx -> {
+            tx.members().lock(owner.id());
             Access.refuseIfRevoked(tx, owner);
             StudioRepositories.of(tx).feeds().remove(owner.id(), id);
         });

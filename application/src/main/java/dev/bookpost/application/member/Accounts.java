@@ -131,7 +131,7 @@ public record Accounts(
     /** @param session the only one that stays */
     public void signOutElsewhere(Member member, String session) {
         transactions.run(tx -> {
-            Access.refuseIfRevoked(tx, member);
+            lockCaller(tx, member);
             tx.members().removeSessionsExcept(member, session);
         });
     }

@@ -154,7 +154,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
                 String fault = currentPassword == null ? "fault.password.current" : "fault.password.wrong";
                 throw new Refusal(Map.of("currentPassword", fault));
             }
-            Member member = (byMember ? before : AccountClaim.of(tx, before)).withConfirmed(proof.address());
+            Member member = (byMember ? before : AccountClaim.claimIfUnconfirmed(tx, before)).withConfirmed(proof.address());
             if (!tx.members().save(member)) {
                 throw new Refusal(Code.EMAIL_TAKEN);
             }
@@ -242,7 +242,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         String hash = hashOf(newPassword);
         transactions.run(tx -> {
             Member before = lock(tx, Purpose.RESET, token).member();
-            Member member = AccountClaim.of(tx, before).withConfirmed(before.email());
+            Member member = AccountClaim.claimIfUnconfirmed(tx, before).withConfirmed(before.email());
             tx.members().save(member);
             tx.members().setPassword(member, hash);
             tx.members().removeTokensExcept(member);

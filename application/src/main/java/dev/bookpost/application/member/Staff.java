@@ -31,7 +31,7 @@ public record Staff(Transactions transactions, Passwords passwords) {
             tx.members().setLanguageChosen(created, false);
         }
         Member found = tx.members().find(email).orElseThrow().member();
-        Member member = AccountClaim.of(tx, found).withConfirmed(email).withRole(role);
+        Member member = AccountClaim.claimIfUnconfirmed(tx, found).withConfirmed(email).withRole(role);
         tx.members().save(member);
         tx.members().setPassword(member, hash);
         tx.members().removeTokensExcept(member);

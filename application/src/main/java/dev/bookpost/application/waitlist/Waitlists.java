@@ -138,7 +138,10 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                     .filter(found -> actor.role().runsDesk() || found.memberId().equals(actor.id()))
                     .orElseThrow(() -> gone);
             tx.resources().lock(entry.resourceId());
-            Access.refuseIfRevoked(tx, actor);
+            if (!actor.emailConfirmed()) {
+                tx.members().lock(actor.id());
+                Access.refuseIfRevoked(tx, actor);
+            }
             if (!waitlist.remove(id)) {
                 throw gone;
             }

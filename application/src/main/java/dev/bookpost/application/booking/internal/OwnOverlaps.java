@@ -45,13 +45,13 @@ public final class OwnOverlaps {
     }
 
     /** Returns all live bookings that it has of a member. */
-    public List<Booking> of(UUID memberId) {
+    public List<Booking> bookingsOf(UUID memberId) {
         return byMember.getOrDefault(memberId, List.of());
     }
 
     /** Returns the member's bookings that overlap the time and take place. */
-    public Stream<Booking> with(UUID memberId, Slot slot) {
-        return of(memberId).stream()
+    public Stream<Booking> overlapping(UUID memberId, Slot slot) {
+        return bookingsOf(memberId).stream()
                 .filter(other -> other.slot().overlaps(slot))
                 .filter(other -> CalledOff.of(other, resourceOf(other), now).isEmpty());
     }
@@ -62,7 +62,7 @@ public final class OwnOverlaps {
      * @param ownId the booking that is being moved to that time, if any
      */
     public void refuse(Member member, Slot slot, @Nullable UUID ownId) {
-        with(member.id(), slot)
+        overlapping(member.id(), slot)
                 .filter(other -> !other.id().equals(ownId))
                 .findFirst()
                 .ifPresent(other -> {

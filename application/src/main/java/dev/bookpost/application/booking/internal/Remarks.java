@@ -101,7 +101,7 @@ public record Remarks(BookingFacts facts, Texts texts) {
                 booking -> booking.state().isLive() && !booking.details().waived());
         List<Pass> charged = facts.passes(onPass);
         addCount(sentences, "remark.lost", lost);
-        addCount(sentences, "remark.used", charged.stream().allMatch(Remarks::isUsedTicket) ? 0 : used);
+        addCount(sentences, "remark.used", charged.stream().allMatch(Remarks::isUsedSingleVisit) ? 0 : used);
         List<Pass> passes = charged.stream()
                 .filter(pass -> !pass.hasEnded(LocalDate.ofInstant(now, times.zone())))
                 .toList();
@@ -115,7 +115,8 @@ public record Remarks(BookingFacts facts, Texts texts) {
     }
 
     private List<String> balance(List<Pass> all, Times times) {
-        List<Pass> passes = all.stream().filter(pass -> !isUsedTicket(pass)).toList();
+        List<Pass> passes =
+                all.stream().filter(pass -> !isUsedSingleVisit(pass)).toList();
         if (passes.isEmpty()) {
             return List.of();
         }
@@ -155,7 +156,7 @@ public record Remarks(BookingFacts facts, Texts texts) {
     }
 
     /** A pass for one visit is how a site or the desk sells a single booking, and its buyer may not know that she has a pass. */
-    private static boolean isUsedTicket(Pass pass) {
+    private static boolean isUsedSingleVisit(Pass pass) {
         return pass.visits() == 1 && pass.remaining() == 0;
     }
 

@@ -59,7 +59,8 @@ public record VerifiedMembers(Transactions transactions, Approvals approvals) {
             }
             EmailAddress address = Member.parseAddress(email == null ? before.emailText() : email)
                     .orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));
-            Member member = profile.applyTo(AccountClaim.of(tx, before)).withConfirmed(address);
+            Member member =
+                    profile.applyTo(AccountClaim.claimIfUnconfirmed(tx, before)).withConfirmed(address);
             if (!address.equals(before.email())) {
                 MemberDirectory.retireAddress(tx, before, member);
             }

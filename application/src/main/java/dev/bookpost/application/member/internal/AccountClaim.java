@@ -20,7 +20,7 @@ public final class AccountClaim {
      * Makes {@link Access#refuseIfRevoked} refuse the stranger's requests, and returns the member to save, without his time zone and his
      * choice of reminders. An account that is confirmed, or that staff added, is returned as it is.
      */
-    public static Member of(Transaction tx, Member member) {
+    public static Member claimIfUnconfirmed(Transaction tx, Member member) {
         if (member.emailConfirmed()
                 || tx.members().withPassword(List.of(member)).isEmpty()) {
             return member;

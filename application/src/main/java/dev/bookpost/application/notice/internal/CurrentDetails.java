@@ -77,7 +77,8 @@ public record CurrentDetails(Transactions transactions, Approvals approvals, Clo
         Access.toRunDesk(actor);
         return sendIf(
                 bookingId,
-                tx -> CurrentDetailsEmail.latest(tx, bookingId)
+                tx -> CurrentDetailsEmail.updatesAmong(tx.outbox().about(List.of(bookingId)))
+                        .findFirst()
                         .filter(email -> seenUpTo == null
                                 ? email.finishedAt() == null && email.state() != MailState.DEAD
                                 : email.seq() > seenUpTo)

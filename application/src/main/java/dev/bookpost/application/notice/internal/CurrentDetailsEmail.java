@@ -11,6 +11,7 @@ import dev.bookpost.application.timetable.internal.NewsEmails;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
+import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.MailState;
@@ -18,13 +19,13 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
-import dev.bookpost.domain.studio.internal.CalledOff;
+import dev.bookpost.domain.studio.internal.CallRepository.Topic;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -38,21 +39,35 @@ import org.jspecify.annotations.NullMarked;
  * @param locks include the booking's resource and member
  */
 @NullMarked
-public record CurrentDetailsEmail(BookingLocks locks, Approvals approvals, Instant now) {
+record CurrentDetailsEmail(BookingLocks locks, Approvals approvals, Instant now) {
 
-    /** Returns the last of the emails that told the member something about this booking. Reminders do not count. */
-    public static Optional<TrackedMail> latest(Transaction tx, UUID bookingId) {
-        return tx.outbox().about(List.of(bookingId)).reversed().stream()
+    /** Returns those of the emails that told a member something about a booking, newest first. Reminders do not count. */
+    static Stream<TrackedMail> updatesAmong(List<TrackedMail> emails) {
+        return emails.reversed().stream()
                 .filter(email ->
                         !BookingMails.isForStaff(email.kind()) && !email.kind().equals(BookingMails.REMINDER))
-                .filter(email -> email.state() != MailState.WITHDRAWN)
-                .findFirst();
+                .filter(email -> email.state() != MailState.WITHDRAWN);
     }
 
     /** Queues the email about a locked booking whose member has an address. */
-    public void send(Booking booking) {
+    void send(Booking booking) {
         Transaction tx = locks.tx();
         Member member = locks.member(booking.memberId());
+        if (booking.state().isLive() && booking.details().offered() && !isCalledOff(booking)) {
+            // An offer has no room for news, so that remains to be told.
+            new OfferEmail(locks.facts()).send(booking, locks.resource(booking.resourceId()), member);
+        } else {
+            sendWithNews(booking, member);
+        }
+        StudioRepositories.of(tx).calls().ifPresent(calls -> calls.followLatestEmail(member.id(), booking.id()));
+    }
+
+    boolean isCalledOff(Booking booking) {
+        return booking.state().isLive() && ChangePolicy.isCalledOff(booking, locks.resource(booking.resourceId()), now);
+    }
+
+    private void sendWithNews(Booking booking, Member member) {
+        Transaction tx = locks.tx();
         Untold untold = new Untold(tx, now);
         Optional<Untold.News> news = untold.about(booking);
         List<Change> untoldChanges = news.map(Untold.News::changes).orElse(List.of());
@@ -70,21 +85,19 @@ public record CurrentDetailsEmail(BookingLocks locks, Approvals approvals, Insta
                 missed);
         news.ifPresent(untold::settle);
         CallRepository.follow(tx, member, booking.id(), untoldChanges);
-        StudioRepositories.of(tx).calls().ifPresent(calls -> calls.followLatestEmail(member.id(), booking.id()));
     }
 
     private void write(Booking booking, Member member, List<Change> missed) {
         BookingFacts facts = locks.facts();
         Resource resource = locks.resource(booking.resourceId());
         StatusEmail email = StatusEmail.of(facts, booking, member, approvals.waitsForAddress(member), now);
-        if (CalledOff.of(booking, resource, now).isPresent()) {
+        if (isCalledOff(booking)) {
             new NewsEmails(locks, now).sendCalledOff(booking, email.recipient());
-        } else if (booking.state().isLive() && booking.details().offered()) {
-            new OfferEmail(facts).send(booking, resource, member);
         } else {
             Texts texts = new Texts(member.locale());
             List<String> opening = booking.state().isLive()
-                    ? describe(missed, new Times(texts, resource.rules().zone()))
+                    ? describe(
+                            booking, missed, new Times(texts, resource.rules().zone()))
                     : mentionRebooking(booking, texts);
             new BookingEmails(facts)
                     .sendCurrent(email.write(resource, null, false), facts.policy(booking, resource), opening, now);
@@ -92,14 +105,16 @@ public record CurrentDetailsEmail(BookingLocks locks, Approvals approvals, Insta
     }
 
     /** Otherwise a confirmation for a new time or place would look like the one that the member already has. */
-    private static List<String> describe(List<Change> missed, Times times) {
+    private static List<String> describe(Booking booking, List<Change> missed, Times times) {
         Texts texts = times.texts();
+        boolean isConfirmed =
+                booking.state().status() == Status.CONFIRMED; // A move makes an approved booking a request again.
         String topics = missed.stream()
-                .map(change -> texts.has("news." + change.topic())
-                        ? texts.get("news." + change.topic())
-                        : texts.get(
-                                "call." + change.topic(),
-                                change.movedFrom() == null ? "" : times.dayAndClock(change.movedFrom())))
+                .filter(change ->
+                        change.topic() != Topic.CALLED_OFF && (change.topic() != Topic.APPROVED || isConfirmed))
+                .map(change -> texts.get(
+                        "news." + change.topic(),
+                        change.movedFrom() == null ? "" : times.dayAndClock(change.movedFrom())))
                 .distinct()
                 .collect(Collectors.joining(" · "));
         return topics.isEmpty() ? List.of() : List.of(texts.get("remark.news", topics));

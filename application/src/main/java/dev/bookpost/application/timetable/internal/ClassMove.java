@@ -123,7 +123,7 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
                 .toList();
         return hasOtherSession
                 || new OwnOverlaps(locks.tx(), elsewhere, now)
-                        .with(booking.memberId(), slot)
+                        .overlapping(booking.memberId(), slot)
                         .findAny()
                         .isPresent();
     }

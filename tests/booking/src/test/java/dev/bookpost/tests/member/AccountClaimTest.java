@@ -75,7 +75,7 @@ class AccountClaimTest extends StudioFixture {
         members.confirm(STUDIO.token(address), session, null);
 
         assertThat(stored()).isEqualTo(sam.withConfirmed(sam.email()));
-        feeds.createIn(session, sam, "MEMBER", "");
+        feeds.createForSession(session, sam, "MEMBER", "");
         assertThat(feeds.of(sam)).hasSize(1);
     }
 
@@ -86,7 +86,7 @@ class AccountClaimTest extends StudioFixture {
         members.forgotPassword(ann);
         members.resetPassword(STUDIO.token(ann), "her own password");
 
-        assertThatThrownBy(() -> feeds.createIn(stolen.token().text(), stolen.member(), "MEMBER", ""))
+        assertThatThrownBy(() -> feeds.createForSession(stolen.token().text(), stolen.member(), "MEMBER", ""))
                 .hasMessage("unauthenticated");
     }
 }

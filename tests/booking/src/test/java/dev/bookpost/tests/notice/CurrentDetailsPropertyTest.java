@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.bookpost.application.timetable.internal.ClassMoves;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -19,7 +21,6 @@ import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,7 +51,7 @@ class CurrentDetailsPropertyTest extends DeskFixture {
                 "'name': 'Class0', 'capacity': 2, 'approval': 'manual', 'lengths': [60], 'everyMinutes': 60, 'teacher': 'Teacher0', 'freeCancelHours': 200, "
                         + hours(9));
         patch("studio", "'names': {'en': 'Studio'}, 'address': {'en': 'Street0'}");
-        addOffer();
+        addOffer(yoga);
         OWNER.post("/api/series", request(yoga, member, 10, ", 'weeks': 2")).expect(201);
         OWNER.post(
                         "/api/bookings/"
@@ -107,25 +108,6 @@ class CurrentDetailsPropertyTest extends DeskFixture {
         STUDIO_ADDRESS,
         MEMBERS_ADDRESS,
         LANGUAGE
-    }
-
-    private static String hours(int first) {
-        return "'hours': {"
-                + Stream.of("mon", "tue", "wed", "thu", "fri", "sat", "sun")
-                        .map(day -> "'%s': '%02d:00-%02d:00'".formatted(day, first, first + 4))
-                        .collect(Collectors.joining(", "))
-                + "}";
-    }
-
-    private void addOffer() {
-        List<String> taken = Stream.of(STUDIO.operator, DESK)
-                .map(person -> OWNER.post(
-                                "/api/bookings", request(yoga, person.member().id(), 9, ""))
-                        .expect(201)
-                        .text("id"))
-                .toList();
-        OWNER.post("/api/waitlist", request(yoga, member, 9, "")).expect(201);
-        OWNER.post("/api/bookings/" + taken.getFirst() + "/cancel", "").expect(200);
     }
 
     private List<String> bookings() {
@@ -202,11 +184,7 @@ class CurrentDetailsPropertyTest extends DeskFixture {
     private void check(String booking, String when) throws IOException {
         Email email = press(booking);
         JsonNode json = OWNER.get("/api/bookings/" + booking).json();
-        String state = json.has("calledOff")
-                ? "called off"
-                : json.path("offered").asBoolean() && json.has("holdUntil")
-                        ? "offered"
-                        : json.path("status").asText();
+        String state = stateOf(json);
         seen.add(state);
         String as = state + " " + when;
 
@@ -232,6 +210,20 @@ class CurrentDetailsPropertyTest extends DeskFixture {
         } else {
             assertThat(email.getAttachments()).as(as).isEmpty();
         }
+    }
+
+    /** An offer of a dropped session is still shown, so that it can be declined, but is not made again. */
+    private String stateOf(JsonNode booking) {
+        if (booking.has("calledOff")) {
+            return "called off";
+        }
+        if (!booking.path("offered").asBoolean() || !booking.has("holdUntil")) {
+            return booking.path("status").asText();
+        }
+        Slot slot = new Slot(
+                Instant.parse(booking.path("start").asText()),
+                Instant.parse(booking.path("end").asText()));
+        return STUDIO.transactions.call(tx -> tx.resources().get(yoga)).isCalledOff(slot) ? "called off" : "offered";
     }
 
     private static void comparePage(String booking, String state, String email, String as) {

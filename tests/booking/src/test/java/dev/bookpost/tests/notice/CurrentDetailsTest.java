@@ -82,7 +82,7 @@ class CurrentDetailsTest extends DeskFixture {
         Eventually.atOnce(4, click -> DESK.submit("/bookings/" + booking + "/resend", form));
         assertThat(deliver()).hasSize(1);
 
-        assertThat(DESK.submit("/bookings/" + booking + "/resend", form)).contains("no second one was sent");
+        assertThat(DESK.submit("/bookings/" + booking + "/resend", form)).contains("already has a newer email");
         assertThat(queued()).isEmpty();
     }
 
@@ -270,5 +270,51 @@ class CurrentDetailsTest extends DeskFixture {
                 .filteredOn(email -> email.recipient().equals(address))
                 .map(email -> email.kind() + " " + email.reference())
                 .containsExactly("booking-confirmed " + bounced);
+    }
+
+    @Test
+    void a_series_whose_confirmation_bounced_gets_one_email_with_all_its_dates() {
+        OWNER.post("/api/series", request(room, member, 9, ", 'weeks': 3")).expect(201);
+        deliverAndBounce();
+        String address = TestStudio.newEmail();
+
+        patch("members/" + member, "'email': '" + address + "', 'emailConfirmed': true");
+
+        assertThat(STUDIO.column(
+                        "select kind || jsonb_array_length(payload->'slots') from email_outbox where recipient = ? and kind <> 'booking-reminder'",
+                        address))
+                .containsExactly("series-booked3");
+    }
+
+    @Test
+    void an_approval_that_she_missed_is_not_mentioned_once_she_has_asked_for_another_time() {
+        UUID manual = STUDIO.resource("'approval': 'manual'");
+        String booking = OWNER.post("/api/bookings", request(manual, member, 9, ", 'memberAsked': true"))
+                .text("id");
+        deliver();
+        OWNER.post("/api/bookings/" + booking + "/approve", "").expect(200);
+        deliverAndBounce();
+        correctAddress();
+        OWNER.post("/api/bookings/" + booking + "/reschedule", "{'memberAsked': true, " + times(11) + "}")
+                .expect(200);
+
+        assertThat(press(booking).getPlainText())
+                .contains("received your request")
+                .doesNotContain("was approved");
+    }
+
+    @Test
+    void an_offer_is_not_repeated_once_its_class_is_dropped_and_does_not_count_as_news() {
+        UUID yoga = STUDIO.resource(
+                "'capacity': 2, 'lengths': [60], 'everyMinutes': 60, 'freeCancelHours': 200, " + hours(9));
+        String offer = addOffer(yoga);
+        patch("resources/" + yoga, "'locations': {'en': 'Hall'}");
+        assertThat(press(offer).getSubject()).startsWith("A spot is available");
+        assertThat(STUDIO.column("select detail from booking_change where booking_id = ?::uuid", offer))
+                .isNotEmpty();
+
+        patch("resources/" + yoga, hours(14));
+
+        assertThat(press(offer).getSubject()).startsWith("Not taking place");
     }
 }

@@ -26,6 +26,8 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.simplejavamail.api.email.Email;
 
@@ -73,6 +75,28 @@ abstract class DeskFixture {
         return OWNER.post("/api/bookings", request(resource, member, hour, ""))
                 .expect(201)
                 .text("id");
+    }
+
+    static String hours(int first) {
+        return "'hours': {"
+                + Stream.of("mon", "tue", "wed", "thu", "fri", "sat", "sun")
+                        .map(day -> "'%s': '%02d:00-%02d:00'".formatted(day, first, first + 4))
+                        .collect(Collectors.joining(", "))
+                + "}";
+    }
+
+    /** Frees a seat at 9:00 for which the member waits, in a class of two whose deadline has passed. Returns her offer. */
+    String addOffer(UUID resource) {
+        List<String> taken = Stream.of(STUDIO.operator, DESK)
+                .map(person -> OWNER.post(
+                                "/api/bookings",
+                                request(resource, person.member().id(), 9, ""))
+                        .expect(201)
+                        .text("id"))
+                .toList();
+        OWNER.post("/api/waitlist", request(resource, member, 9, "")).expect(201);
+        OWNER.post("/api/bookings/" + taken.getFirst() + "/cancel", "").expect(200);
+        return STUDIO.column("select id from booking where offered").getFirst();
     }
 
     static void patch(String path, String fields) {

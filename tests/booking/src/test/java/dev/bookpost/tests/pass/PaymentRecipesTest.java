@@ -87,7 +87,8 @@ class PaymentRecipesTest {
         try {
             String script = recipe("pass_of()", "sell order-")
                     + (isRefund
-                            ? recipe("PASS=", "```").replace("order-1043", order.number())
+                            ? "PASS=$(pass_of " + order.number() + " | jq -r .id)"
+                                    + recipe("curl -fsS -X DELETE $PASSES/$PASS", "```")
                             : "sell " + order.number());
             return new Shell(folder, variables)
                     .run("bash", "-euo", "pipefail", "-c", script)

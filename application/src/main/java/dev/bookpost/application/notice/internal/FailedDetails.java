@@ -1,0 +1,65 @@
+package dev.bookpost.application.notice.internal;
+
+import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.internal.SeriesEmails;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.TrackedMail;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Tells a member who has confirmed an address about each upcoming booking whose latest email did not reach her.
+ *
+ * @param locks include the member and the resources of those bookings
+ */
+@NullMarked
+public record FailedDetails(BookingLocks locks, Approvals approvals, Instant now) {
+
+    /** Dates that shared an email share the new one too, so that a year's series does not cause 52. */
+    public void sendAgain(Member member) {
+        Transaction tx = locks.tx();
+        List<Booking> upcoming = tx.bookings().lockAhead(member, now);
+        if (upcoming.isEmpty()) {
+            return;
+        }
+        List<TrackedMail> emails = CurrentDetailsEmail.updatesAmong(
+                        tx.outbox().about(tx.bookings().idsOf(member)))
+                .toList();
+        CurrentDetailsEmail current = new CurrentDetailsEmail(locks, approvals, now);
+        Map<List<Object>, List<Booking>> series = new LinkedHashMap<>();
+        for (Booking booking : upcoming) {
+            Optional<TrackedMail> failed = emails.stream()
+                    .filter(email -> booking.id().equals(email.reference()) || isAboutSeriesOf(booking, email))
+                    .findFirst()
+                    .filter(last ->
+                            last.state() == MailState.DEAD || last.reason() == Reason.SUPPRESSED || last.bounced());
+            if (failed.isPresent() && isAboutSeriesOf(booking, failed.get()) && !current.isCalledOff(booking)) {
+                series.computeIfAbsent(
+                                List.of(failed.get().id(), booking.state().status()), key -> new ArrayList<>())
+                        .add(booking);
+            } else if (failed.isPresent()) {
+                current.send(booking);
+            }
+        }
+        series.values()
+                .forEach(dates -> new SeriesEmails(locks.facts())
+                        .send(dates, locks.resource(dates.getFirst().resourceId()), member, false));
+    }
+
+    /** An email about several dates refers to the first, and has the series as its group. */
+    private static boolean isAboutSeriesOf(Booking booking, TrackedMail email) {
+        UUID seriesId = booking.details().seriesId();
+        return seriesId != null && seriesId.toString().equals(email.group());
+    }
+}
