@@ -2,9 +2,9 @@ package dev.bookpost.http.pages;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.booking.internal.WeeklyTime;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.application.timetable.internal.ClassMoves.Obstacle;
-import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import io.javalin.config.RoutesConfig;

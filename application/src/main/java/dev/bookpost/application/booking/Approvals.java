@@ -1,9 +1,9 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.FailedDetails;
 import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
-import dev.bookpost.application.notice.internal.FailedDetails;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
@@ -110,7 +110,7 @@ public record Approvals(
     /** To be called when a member's address was corrected, for bookings of which the old one refused the last mail. */
     public void announceAgain(Transaction tx, Member member) {
         BookingLocks locks = lifecycle.lockMemberKeepingSeats(tx, member.id());
-        new FailedDetails(locks, this, clock.instant()).sendAgain(member);
+        new FailedDetails(locks.forEmails(), this::waitsForAddress, clock.instant()).sendAgain(member);
     }
 
     /** To be called when a member has been saved with a confirmed address, which may be the one that they had. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.LockedBookings;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
@@ -248,6 +249,11 @@ public final class BookingLocks {
     @Internal
     public BookingFacts facts() {
         return facts;
+    }
+
+    @Internal
+    public LockedBookings forEmails() {
+        return new EmailLocks(this);
     }
 
     ChangePolicy policyAfter(BookingEvent event) {

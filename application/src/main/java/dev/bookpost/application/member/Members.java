@@ -1,8 +1,8 @@
 package dev.bookpost.application.member;
 
 import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.internal.AccountClaim;
 import dev.bookpost.application.booking.internal.ConfirmationLinks;
-import dev.bookpost.application.member.internal.AccountClaim;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;

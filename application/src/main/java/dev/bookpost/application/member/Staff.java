@@ -1,6 +1,6 @@
 package dev.bookpost.application.member;
 
-import dev.bookpost.application.member.internal.AccountClaim;
+import dev.bookpost.application.booking.internal.AccountClaim;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;

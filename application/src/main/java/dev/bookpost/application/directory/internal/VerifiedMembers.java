@@ -1,11 +1,11 @@
 package dev.bookpost.application.directory.internal;
 
 import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.internal.AccountClaim;
 import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.directory.MemberDirectory;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
-import dev.bookpost.application.member.internal.AccountClaim;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;

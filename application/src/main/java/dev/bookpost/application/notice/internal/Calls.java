@@ -27,7 +27,7 @@ public record Calls(Transactions transactions, Clock clock) {
         Access.toRead(reader);
         return transactions.call(tx -> StudioRepositories.of(tx)
                 .calls()
-                .map(calls -> new OpenCalls(tx, calls, clock.instant()).list(filter, limit))
+                .map(calls -> new OpenCalls(tx, clock.instant()).list(filter, limit))
                 .orElse(List.of()));
     }
 

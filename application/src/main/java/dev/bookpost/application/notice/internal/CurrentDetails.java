@@ -2,7 +2,9 @@ package dev.bookpost.application.notice.internal;
 
 import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.CurrentDetailsEmail;
 import dev.bookpost.application.booking.internal.StatusEmail;
+import dev.bookpost.application.booking.internal.StoredCalls;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
@@ -106,7 +108,8 @@ public record CurrentDetails(Transactions transactions, Approvals approvals, Clo
     }
 
     private List<UUID> bookingsToEmail(Transaction tx, UUID memberId) {
-        return OpenCalls.stored(tx, memberId, clock.instant())
+        return new StoredCalls(tx, clock.instant())
+                .of(memberId)
                 .map(CallRepository.Call::bookingsToEmail)
                 .orElse(List.of());
     }
@@ -127,7 +130,8 @@ public record CurrentDetails(Transactions transactions, Approvals approvals, Clo
                     if (!isNeeded.test(locks.tx())) {
                         return false;
                     }
-                    new CurrentDetailsEmail(locks, approvals, clock.instant()).send(booking);
+                    new CurrentDetailsEmail(locks.forEmails(), approvals::waitsForAddress, clock.instant())
+                            .send(booking);
                     return true;
                 });
     }

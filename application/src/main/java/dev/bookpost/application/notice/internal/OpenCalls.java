@@ -1,25 +1,20 @@
 package dev.bookpost.application.notice.internal;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.booking.internal.StoredCalls;
 import dev.bookpost.application.booking.internal.Untold;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Call;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.EmailState;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -36,22 +31,15 @@ import org.jspecify.annotations.NullMarked;
  * books that time again. Otherwise it stays for 30 days after the session.
  */
 @NullMarked
-record OpenCalls(Transaction tx, CallRepository stored, Instant now) {
+record OpenCalls(Transaction tx, Instant now) {
     private static final Comparator<Change> BY_START =
             Comparator.comparing(change -> change.slot().start());
 
-    /** Returns what one member has missed, apart from the news that has no email yet. */
-    static Optional<Call> stored(Transaction tx, UUID memberId, Instant now) {
-        return StudioRepositories.of(tx)
-                .calls()
-                .flatMap(calls -> new OpenCalls(tx, calls, now)
-                        .unreached(new Filter(null, null, memberId, null, null), 1).stream()
-                                .findFirst());
-    }
-
     List<Call> list(Filter filter, int limit) {
         Map<UUID, Call> calls = new LinkedHashMap<>();
-        unreached(filter, limit).forEach(call -> calls.put(call.member().id(), call));
+        new StoredCalls(tx, now)
+                .list(filter, limit)
+                .forEach(call -> calls.put(call.member().id(), call));
         Instant from = Collections.max(List.of(now, requireNonNullElse(filter.from(), now)));
         Instant to = Collections.min(List.of(now.plus(Untold.LEAD), requireNonNullElse(filter.to(), Instant.MAX)));
         for (Untold.News news :
@@ -81,20 +69,6 @@ record OpenCalls(Transaction tx, CallRepository stored, Instant now) {
                         Stream.ofNullable(change.movedFrom()).filter(now::isBefore)))
                 .min(Comparator.naturalOrder())
                 .orElse(Instant.MAX);
-    }
-
-    private List<Call> unreached(Filter filter, int limit) {
-        Map<UUID, Resource> resources = new HashMap<>();
-        return stored.open(
-                filter,
-                new CallRepository.Urgency(now, now.plus(Untold.LEAD), now.plus(Untold.TIME_TO_DECIDE)),
-                (id, slot) -> {
-                    if (!resources.containsKey(id)) { // most lists need no resource at all
-                        tx.resources().all().forEach(resource -> resources.put(resource.id(), resource));
-                    }
-                    return requireNonNull(resources.get(id)).isCalledOff(slot);
-                },
-                limit);
     }
 
     private static Call join(Call one, Call other) {

@@ -2,6 +2,7 @@ package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.internal.NewsEmails;
 import dev.bookpost.application.booking.internal.Untold;
 import dev.bookpost.application.booking.internal.Untold.News;
 import dev.bookpost.application.member.Access;
@@ -143,7 +144,7 @@ public record Announcements(Transactions transactions, BookingLifecycle lifecycl
             BookingLocks locks = lifecycle.lockToBook(tx, resourceId, List.of(memberId));
             if (!locks.isErased(memberId)) {
                 List<News> own = untold(tx).find(new Filter(null, resourceId, memberId, clock.instant(), null));
-                new NewsEmails(locks, clock.instant()).send(locks.member(memberId), choose.apply(own));
+                new NewsEmails(locks.forEmails(), clock.instant()).send(locks.member(memberId), choose.apply(own));
             }
         });
     }

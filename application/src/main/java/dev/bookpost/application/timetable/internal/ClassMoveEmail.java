@@ -3,6 +3,7 @@ package dev.bookpost.application.timetable.internal;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.internal.BookingEmails;
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.NewsEmails;
 import dev.bookpost.application.booking.internal.Remarks;
 import dev.bookpost.application.booking.internal.Untold;
 import dev.bookpost.application.timetable.internal.ClassMoves.Obstacle;
@@ -78,7 +79,7 @@ final class ClassMoveEmail {
     void send(BookingLocks locks, Resource resource, Member member, Instant now) {
         Transaction tx = locks.tx();
         Untold untold = new Untold(tx, now);
-        new NewsEmails(locks, now)
+        new NewsEmails(locks.forEmails(), now)
                 .send(
                         member,
                         withOldLength.stream()
@@ -88,7 +89,7 @@ final class ClassMoveEmail {
                 .flatMap(booking -> untold.about(booking).stream())
                 .toList();
         if (oldTimes.isEmpty()) {
-            new NewsEmails(locks, now).send(member, calledOff);
+            new NewsEmails(locks.forEmails(), now).send(member, calledOff);
             return;
         }
         calledOff.forEach(untold::settle);
@@ -122,7 +123,7 @@ final class ClassMoveEmail {
         sentences.addAll(new Remarks(facts, texts).teachersAndPlace(resource, slots));
         String detail = String.join(" ", sentences);
         if (!stayed.isEmpty()) {
-            detail += "\n\n" + describeStayed(new NewsEmails(locks, now), resource, times);
+            detail += "\n\n" + describeStayed(new NewsEmails(locks.forEmails(), now), resource, times);
         }
         Notice notice = new Notice(
                 resource.studio().letterhead(locale),

@@ -2,6 +2,8 @@ package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.internal.SeatHolds;
+import dev.bookpost.application.booking.internal.WeeklyTime;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -14,13 +16,7 @@ import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import java.time.Clock;
-import java.time.DayOfWeek;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,34 +36,6 @@ import org.jspecify.annotations.Nullable;
 public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
     /** The move is one transaction, during which nobody can book the class. */
     private static final int MAX_BOOKINGS = 2_000;
-
-    /** A start in the week, in the resource's time zone. */
-    public record WeeklyTime(DayOfWeek day, LocalTime time) {
-        static WeeklyTime of(Slot slot, Resource resource) {
-            ZonedDateTime start = slot.start().atZone(resource.rules().zone());
-            return new WeeklyTime(start.getDayOfWeek(), start.toLocalTime());
-        }
-
-        /** Reads what {@link #toString} writes. */
-        public static WeeklyTime parse(String text) {
-            String[] parts = text.split(" ", 2);
-            try {
-                return new WeeklyTime(DayOfWeek.valueOf(parts[0]), LocalTime.parse(parts[parts.length - 1]));
-            } catch (IllegalArgumentException | DateTimeParseException e) {
-                throw new Refusal(Code.INVALID_REQUEST);
-            }
-        }
-
-        /** Returns the occurrence that is at most three days from a date. */
-        LocalDateTime near(LocalDate date) {
-            return date.minusDays(3).with(TemporalAdjusters.nextOrSame(day)).atTime(time);
-        }
-
-        @Override
-        public String toString() {
-            return day + " " + time;
-        }
-    }
 
     /**
      * A time that still has bookings, with the class's current times and the one that it has probably become.

@@ -1,6 +1,6 @@
 package dev.bookpost.application.timetable.internal;
 
-import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
+import dev.bookpost.application.booking.internal.WeeklyTime;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;

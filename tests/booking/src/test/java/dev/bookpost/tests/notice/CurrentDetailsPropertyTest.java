@@ -3,6 +3,7 @@ package dev.bookpost.tests.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.bookpost.application.booking.internal.WeeklyTime;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.tests.Client;
@@ -171,7 +172,7 @@ class CurrentDetailsPropertyTest extends DeskFixture {
     private Client.Answer moveClass() {
         Client.Answer answer = edit("'archived': false, " + hours(10));
         ClassMoves moves = STUDIO.useCases.factory().classMoves();
-        Map<ClassMoves.WeeklyTime, ClassMoves.WeeklyTime> chosen = moves.list(DESK.member(), yoga).stream()
+        Map<WeeklyTime, WeeklyTime> chosen = moves.list(DESK.member(), yoga).stream()
                 .limit(1)
                 .collect(Collectors.toMap(
                         ClassMoves.OldTime::from, old -> old.choices().getLast()));

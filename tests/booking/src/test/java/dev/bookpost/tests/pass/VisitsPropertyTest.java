@@ -3,9 +3,9 @@ package dev.bookpost.tests.pass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.internal.WeeklyTime;
 import dev.bookpost.application.pass.Passes;
 import dev.bookpost.application.timetable.internal.ClassMoves;
-import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
 import dev.bookpost.application.timetable.internal.ClosedBookings;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Attendance;

@@ -3,10 +3,10 @@ package dev.bookpost.tests.timetable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.internal.WeeklyTime;
 import dev.bookpost.application.notice.internal.Calls;
 import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.application.timetable.internal.ClassMoves;
-import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;

@@ -1,6 +1,5 @@
-package dev.bookpost.application.member.internal;
+package dev.bookpost.application.booking.internal;
 
-import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
@@ -17,7 +16,7 @@ public final class AccountClaim {
     private AccountClaim() {}
 
     /**
-     * Makes {@link Access#refuseIfRevoked} refuse the stranger's requests, and returns the member to save, without his time zone and his
+     * Makes {@code Access.refuseIfRevoked} refuse the stranger's requests, and returns the member to save, without his time zone and his
      * choice of reminders. An account that is confirmed, or that staff added, is returned as it is.
      */
     public static Member claimIfUnconfirmed(Transaction tx, Member member) {
@@ -26,6 +25,15 @@ public final class AccountClaim {
             return member;
         }
         StudioRepositories.of(tx).accountLinks().ifPresent(links -> links.markClaimed(member));
-        return new Profile(null, null, null, tx.resources().studio().zone().getId(), true).applyTo(member);
+        return new Member(
+                member.id(),
+                member.email(),
+                false,
+                member.name(),
+                member.phone(),
+                member.locale(),
+                tx.resources().studio().zone(),
+                member.role(),
+                true);
     }
 }

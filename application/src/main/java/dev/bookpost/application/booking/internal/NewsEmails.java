@@ -1,9 +1,5 @@
-package dev.bookpost.application.timetable.internal;
+package dev.bookpost.application.booking.internal;
 
-import dev.bookpost.application.booking.BookingLocks;
-import dev.bookpost.application.booking.internal.BookingFacts;
-import dev.bookpost.application.booking.internal.Remarks;
-import dev.bookpost.application.booking.internal.Untold;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
@@ -34,14 +30,14 @@ import org.jspecify.annotations.NullMarked;
  * would arrive last. The member stays on the call list instead.
  */
 @NullMarked
-public record NewsEmails(BookingLocks locks, Instant now) {
+public record NewsEmails(LockedBookings locks, Instant now) {
     /** Returns the group that keeps a member's notices about one resource in order. */
-    static String group(Resource resource, Member member) {
+    public static String group(Resource resource, Member member) {
         return "news:" + resource.id() + ":" + member.id();
     }
 
     /** Sends news about one locked resource to a locked member. Dates with the same topics share an email. */
-    void send(Member member, List<Untold.News> news) {
+    public void send(Member member, List<Untold.News> news) {
         Transaction tx = locks.tx();
         for (List<Untold.News> dates : news.stream()
                 .collect(Collectors.groupingBy(Untold.News::topics, LinkedHashMap::new, Collectors.toList()))
@@ -59,14 +55,14 @@ public record NewsEmails(BookingLocks locks, Instant now) {
     }
 
     /** Says that a booking's time is called off, whether or not its member has been told before. */
-    public void sendCalledOff(Booking booking, Member member) {
+    void sendCalledOff(Booking booking, Member member) {
         locks.tx().outbox().add(compose(member, List.of(booking), List.of(Topic.CALLED_OFF), List.of()));
     }
 
     private NewMail compose(Member member, List<Untold.News> dates) {
         List<Booking> revised = dates.stream()
                 .filter(Untold.News::hasNewDetails)
-                .map(date -> locks.seats().revise(locks.lock(date.booking())))
+                .map(date -> locks.revise(date.booking()))
                 .toList();
         return compose(
                 member,
@@ -114,7 +110,7 @@ public record NewsEmails(BookingLocks locks, Instant now) {
     }
 
     /** Names the seats that are held in place of these dates, which are in order, and the reasons of their closures. */
-    List<String> explainCalledOff(Resource resource, List<Slot> dates, Texts texts) {
+    public List<String> explainCalledOff(Resource resource, List<Slot> dates, Texts texts) {
         TimeRules rules = resource.rules();
         SeatHolds holds = SeatHolds.near(locks.tx(), resource, dates, now);
         String held = dates.stream()

@@ -1,6 +1,5 @@
-package dev.bookpost.application.timetable.internal;
+package dev.bookpost.application.booking.internal;
 
-import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
@@ -28,11 +27,12 @@ import org.jspecify.annotations.NullMarked;
  * @param claims the seats that the live bookings need, by the start of the time in which they need them
  */
 @NullMarked
-record SeatHolds(Resource resource, List<Successor> holds, NavigableMap<Instant, List<Claim>> claims, Instant now) {
+public record SeatHolds(
+        Resource resource, List<Successor> holds, NavigableMap<Instant, List<Claim>> claims, Instant now) {
     /** The seats that the bookings of one date need during a time and its break. */
     record Claim(Slot date, Slot during, int seats) {}
 
-    static SeatHolds read(Transaction tx, Resource resource, Instant now) {
+    public static SeatHolds read(Transaction tx, Resource resource, Instant now) {
         return read(tx, resource, new Filter(null, resource.id(), null, now, null), now);
     }
 
@@ -71,7 +71,7 @@ record SeatHolds(Resource resource, List<Successor> holds, NavigableMap<Instant,
      * Returns the only time that has seats for the dates of one old time. If none has, it is the only time that they
      * may have become. A time in which two groups would merge is never suggested.
      */
-    Optional<WeeklyTime> suggestion(List<Slot> dates) {
+    public Optional<WeeklyTime> suggestion(List<Slot> dates) {
         List<WeeklyTime> times = timesWithSeats(dates);
         if (times.isEmpty()) {
             times = weeklyTimes(dates.stream().flatMap(this::sessionsFor));
@@ -84,7 +84,7 @@ record SeatHolds(Resource resource, List<Successor> holds, NavigableMap<Instant,
     }
 
     /** Returns the times that have a safe session for any of these dates. */
-    List<WeeklyTime> timesWithSeats(List<Slot> dates) {
+    public List<WeeklyTime> timesWithSeats(List<Slot> dates) {
         return weeklyTimes(dates.stream().flatMap(this::safeSessions));
     }
 
@@ -95,14 +95,14 @@ record SeatHolds(Resource resource, List<Successor> holds, NavigableMap<Instant,
     }
 
     /** Returns the open sessions that have room for all bookings of an old date, and hold it for them alone. */
-    Stream<Instant> safeSessions(Slot date) {
+    public Stream<Instant> safeSessions(Slot date) {
         return sessionsFor(date)
                 .filter(start -> start.isAfter(now) && !resource.rules().isClosed(resource.sessionAt(start)))
                 .filter(start -> !isShared(start) && fits(claimsOn(start, date)));
     }
 
     /** Whether a session for this date overlaps another booked session, as after lengthening back-to-back classes. */
-    boolean overlapsAnother(Slot date) {
+    public boolean overlapsAnother(Slot date) {
         return sessionsFor(date)
                 .anyMatch(start -> claimsOn(start, date).stream()
                         .map(claim -> claim.during().start())

@@ -1,13 +1,5 @@
-package dev.bookpost.application.notice.internal;
+package dev.bookpost.application.booking.internal;
 
-import dev.bookpost.application.booking.Approvals;
-import dev.bookpost.application.booking.BookingLocks;
-import dev.bookpost.application.booking.internal.BookingEmails;
-import dev.bookpost.application.booking.internal.BookingFacts;
-import dev.bookpost.application.booking.internal.OfferEmail;
-import dev.bookpost.application.booking.internal.StatusEmail;
-import dev.bookpost.application.booking.internal.Untold;
-import dev.bookpost.application.timetable.internal.NewsEmails;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
@@ -26,6 +18,7 @@ import dev.bookpost.domain.text.Times;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -39,10 +32,10 @@ import org.jspecify.annotations.NullMarked;
  * @param locks include the booking's resource and member
  */
 @NullMarked
-record CurrentDetailsEmail(BookingLocks locks, Approvals approvals, Instant now) {
+public record CurrentDetailsEmail(LockedBookings locks, Predicate<Member> waitsForAddress, Instant now) {
 
     /** Returns those of the emails that told a member something about a booking, newest first. Reminders do not count. */
-    static Stream<TrackedMail> updatesAmong(List<TrackedMail> emails) {
+    public static Stream<TrackedMail> updatesAmong(List<TrackedMail> emails) {
         return emails.reversed().stream()
                 .filter(email ->
                         !BookingMails.isForStaff(email.kind()) && !email.kind().equals(BookingMails.REMINDER))
@@ -50,7 +43,7 @@ record CurrentDetailsEmail(BookingLocks locks, Approvals approvals, Instant now)
     }
 
     /** Queues the email about a locked booking whose member has an address. */
-    void send(Booking booking) {
+    public void send(Booking booking) {
         Transaction tx = locks.tx();
         Member member = locks.member(booking.memberId());
         if (booking.state().isLive() && booking.details().offered() && !isCalledOff(booking)) {
@@ -72,17 +65,12 @@ record CurrentDetailsEmail(BookingLocks locks, Approvals approvals, Instant now)
         Optional<Untold.News> news = untold.about(booking);
         List<Change> untoldChanges = news.map(Untold.News::changes).orElse(List.of());
         List<Change> missed = Stream.concat(
-                        OpenCalls.stored(tx, member.id(), now).stream().flatMap(call -> call.changes().stream()),
+                        new StoredCalls(tx, now).of(member.id()).stream().flatMap(call -> call.changes().stream()),
                         untoldChanges.stream())
                 .filter(change -> booking.id().equals(change.bookingId()))
                 .toList();
         // Calendars accept a new place only with a new revision.
-        write(
-                news.filter(Untold.News::hasNewDetails).isPresent()
-                        ? locks.seats().revise(booking)
-                        : booking,
-                member,
-                missed);
+        write(news.filter(Untold.News::hasNewDetails).isPresent() ? locks.revise(booking) : booking, member, missed);
         news.ifPresent(untold::settle);
         CallRepository.follow(tx, member, booking.id(), untoldChanges);
     }
@@ -90,7 +78,7 @@ record CurrentDetailsEmail(BookingLocks locks, Approvals approvals, Instant now)
     private void write(Booking booking, Member member, List<Change> missed) {
         BookingFacts facts = locks.facts();
         Resource resource = locks.resource(booking.resourceId());
-        StatusEmail email = StatusEmail.of(facts, booking, member, approvals.waitsForAddress(member), now);
+        StatusEmail email = StatusEmail.of(facts, booking, member, waitsForAddress.test(member), now);
         if (isCalledOff(booking)) {
             new NewsEmails(locks, now).sendCalledOff(booking, email.recipient());
         } else {

@@ -1,8 +1,5 @@
-package dev.bookpost.application.notice.internal;
+package dev.bookpost.application.booking.internal;
 
-import dev.bookpost.application.booking.Approvals;
-import dev.bookpost.application.booking.BookingLocks;
-import dev.bookpost.application.booking.internal.SeriesEmails;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.member.Member;
@@ -16,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
  * @param locks include the member and the resources of those bookings
  */
 @NullMarked
-public record FailedDetails(BookingLocks locks, Approvals approvals, Instant now) {
+public record FailedDetails(LockedBookings locks, Predicate<Member> waitsForAddress, Instant now) {
 
     /** Dates that shared an email share the new one too, so that a year's series does not cause 52. */
     public void sendAgain(Member member) {
@@ -36,7 +34,7 @@ public record FailedDetails(BookingLocks locks, Approvals approvals, Instant now
         List<TrackedMail> emails = CurrentDetailsEmail.updatesAmong(
                         tx.outbox().about(tx.bookings().idsOf(member)))
                 .toList();
-        CurrentDetailsEmail current = new CurrentDetailsEmail(locks, approvals, now);
+        CurrentDetailsEmail current = new CurrentDetailsEmail(locks, waitsForAddress, now);
         Map<List<Object>, List<Booking>> series = new LinkedHashMap<>();
         for (Booking booking : upcoming) {
             Optional<TrackedMail> failed = emails.stream()
