@@ -27,6 +27,9 @@
         @template.back(page = page, start = start)
       @endif
       @template.done(form = booked.form())
+      @if(booked.form().has("alreadyEmailed"))
+        <p class="state wait" role="status">@template.icon(name = "alert")${page.text("booking.resend.already")}</p>
+      @endif
       @template.problem(form = booked.form())
       <div class="panel pair ${booked.look().tone}">
         <div class="stack">

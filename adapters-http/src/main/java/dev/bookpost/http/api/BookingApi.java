@@ -41,7 +41,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
     @JsonIgnoreProperties("free")
     record NewBooking(
             UUID resourceId, UUID memberId, Instant start, Instant end, @JsonAlias("title") String note,
-            boolean override, boolean memberAsked, Boolean allowOverlap, UUID passId) {}
+            boolean override, boolean memberAsked, Boolean allowOverlap, String passId) {}
 
     /** @param memberAsked staff cancel at the member's request, so the deadline applies */
     record Explanation(String reason, boolean memberAsked) {}
@@ -111,13 +111,15 @@ public record BookingApi(UseCases useCases, Limits limits) {
                 body.resourceId(), requireNonNullElse(body.memberId(), caller.actor().id()),
                 new Slot(body.start(), body.end()), requireNonNullElse(body.note(), ""),
                 ctx.header("Idempotency-Key"), true);
+        // As a UUID, an empty text would be read as none, and another pass would pay.
+        UUID passId = Faults.readOne("passId", body.passId(), null, "fault.unreadable", UUID::fromString);
         BookingWindow window = window(body.override());
         BookingCall call = caller.asMemberIf(body.memberAsked(), body.memberId(), window);
         call.answerCreated(call.withinLimits(
                 limits, () -> call.request().isRepeat(wish.requestKey()),
                 () -> useCases.bookings().bookAndView(
                         call.request().callerId(), call.actor(), wish, window, requireNonNullElse(body.allowOverlap(), true),
-                        body.passId())));
+                        passId)));
     }
 
     private void list(Context ctx) {

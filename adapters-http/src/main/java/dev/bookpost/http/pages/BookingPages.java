@@ -330,7 +330,7 @@ public record BookingPages(Pages pages) {
         Long seenUpTo = ctx.formParamAsClass("seenUpTo", Long.class).getOrNull();
         try {
             boolean isSent = pages.factory().currentDetails().send(actor, ResourcePages.id(ctx), seenUpTo);
-            pages.go(ctx, "/bookings/" + ResourcePages.id(ctx) + "?done=" + (isSent ? "emailed" : "alreadyEmailed"));
+            pages.go(ctx, "/bookings/" + ResourcePages.id(ctx) + (isSent ? "?done=emailed" : "?alreadyEmailed=1"));
         } catch (Refusal refusal) {
             pages.render(ctx, "booking.jte", booked(ctx, form.refused(ctx, refusal)));
         }

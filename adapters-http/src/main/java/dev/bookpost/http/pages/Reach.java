@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -105,28 +106,39 @@ record Reach(UseCases useCases, Page page) {
                 .calls()
                 .familyContacts(
                         reader(), open.stream().map(call -> call.member().id()).toList());
+        Set<String> suppressed = useCases.factory()
+                .currentDetails()
+                .suppressedAmong(
+                        open.stream().map(call -> call.member().email()).toList());
         return new CallList(
                 open.stream()
                         .limit(MAX_CALLS)
                         .map(call -> new Call(
                                 call.member(),
                                 relatives.get(call.member().id()),
-                                why(call),
+                                why(call, suppressed),
                                 news(call.changes(), resources),
                                 call.ids().stream().map(String::valueOf).collect(Collectors.joining(",")),
-                                call.member().hasEmail()
-                                        && !call.bookingsToEmail().isEmpty()))
+                                offersResend(call, suppressed)))
                         .toList(),
                 open.size() > MAX_CALLS);
     }
 
-    private String why(CallRepository.Call call) {
+    private static boolean offersResend(CallRepository.Call call, Set<String> suppressed) {
         return call.member().hasEmail()
-                ? page.join(call.emails().stream()
-                        .sorted()
-                        .map(state -> page.text("calls.email." + state))
-                        .toArray(String[]::new))
-                : page.text("group.noEmail");
+                && !suppressed.contains(call.member().emailText())
+                && !call.bookingsToEmail().isEmpty();
+    }
+
+    private String why(CallRepository.Call call, Set<String> suppressed) {
+        if (!call.member().hasEmail()) {
+            return page.text("group.noEmail");
+        }
+        String states = page.join(call.emails().stream()
+                .sorted()
+                .map(state -> page.text("calls.email." + state))
+                .toArray(String[]::new));
+        return page.join(states, suppressed.contains(call.member().emailText()) ? page.text("calls.suppressed") : "");
     }
 
     private List<String> news(List<CallRepository.Change> changes, Map<UUID, Resource> resources) {

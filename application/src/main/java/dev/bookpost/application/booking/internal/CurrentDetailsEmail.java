@@ -7,6 +7,7 @@ import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
@@ -40,6 +41,11 @@ public record CurrentDetailsEmail(LockedBookings locks, Predicate<Member> waitsF
                 .filter(email ->
                         !BookingMails.isForStaff(email.kind()) && !email.kind().equals(BookingMails.REMINDER))
                 .filter(email -> email.state() != MailState.WITHDRAWN);
+    }
+
+    /** Whether the email is known not to have reached its recipient. */
+    public static boolean hasFailed(TrackedMail email) {
+        return email.state() == MailState.DEAD || email.reason() == Reason.SUPPRESSED || email.bounced();
     }
 
     /** Queues the email about a locked booking whose member has an address. */

@@ -3,8 +3,6 @@ package dev.bookpost.application.booking.internal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,8 +38,7 @@ public record FailedDetails(LockedBookings locks, Predicate<Member> waitsForAddr
             Optional<TrackedMail> failed = emails.stream()
                     .filter(email -> booking.id().equals(email.reference()) || isAboutSeriesOf(booking, email))
                     .findFirst()
-                    .filter(last ->
-                            last.state() == MailState.DEAD || last.reason() == Reason.SUPPRESSED || last.bounced());
+                    .filter(CurrentDetailsEmail::hasFailed);
             if (failed.isPresent() && isAboutSeriesOf(booking, failed.get()) && !current.isCalledOff(booking)) {
                 series.computeIfAbsent(
                                 List.of(failed.get().id(), booking.state().status()), key -> new ArrayList<>())

@@ -11,7 +11,8 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
@@ -19,9 +20,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -61,30 +64,44 @@ public record CurrentDetails(Transactions transactions, Approvals approvals, Clo
         if (!member.hasEmail()) {
             return Optional.of(Obstacle.NO_ADDRESS);
         }
-        Member recipient = StatusEmail.of(facts, booking, member, approvals.waitsForAddress(member), now)
-                .recipient();
-        boolean isSuppressed = !facts.tx()
-                .mailDesk()
-                .suppressedAmong(List.of(recipient.email().value()))
+        boolean isSuppressed = !suppressedAmong(facts.tx(), List.of(recipientOf(facts, booking, member)))
                 .isEmpty();
         return isSuppressed ? Optional.of(Obstacle.SUPPRESSED) : Optional.empty();
     }
 
+    private EmailAddress recipientOf(BookingFacts facts, Booking booking, Member member) {
+        return StatusEmail.of(facts, booking, member, approvals.waitsForAddress(member), clock.instant())
+                .recipient()
+                .email();
+    }
+
+    /** Returns those of the addresses to which nothing can be sent. */
+    public Set<String> suppressedAmong(List<EmailAddress> addresses) {
+        return addresses.isEmpty() ? Set.of() : transactions.call(tx -> suppressedAmong(tx, addresses));
+    }
+
+    private static Set<String> suppressedAmong(Transaction tx, List<EmailAddress> addresses) {
+        return tx
+                .mailDesk()
+                .suppressedAmong(addresses.stream().map(EmailAddress::value).toList())
+                .stream()
+                .map(SuppressedAddress::address)
+                .collect(Collectors.toSet());
+    }
+
     /**
-     * Queues the email. If the booking has a newer email than the caller has seen, as after a double click, it returns false instead.
+     * Queues the email. It returns false instead if the member has been sent one that the caller had not seen, as after a double click.
      *
-     * @param seenUpTo the highest sequence number of the booking's emails that the caller saw. With null, only a queued email counts as new
+     * @param seenUpTo the highest sequence number of the booking's emails that the caller saw. With null, only a queued email is unseen
      */
     public boolean send(Member actor, UUID bookingId, @Nullable Long seenUpTo) {
         Access.toRunDesk(actor);
         return sendIf(
                 bookingId,
-                tx -> CurrentDetailsEmail.updatesAmong(tx.outbox().about(List.of(bookingId)))
-                        .findFirst()
-                        .filter(email -> seenUpTo == null
-                                ? email.finishedAt() == null && email.state() != MailState.DEAD
-                                : email.seq() > seenUpTo)
-                        .isEmpty());
+                (tx, recipient) -> CurrentDetailsEmail.updatesAmong(tx.outbox().about(List.of(bookingId)))
+                        .filter(email -> seenUpTo == null ? email.finishedAt() == null : email.seq() > seenUpTo)
+                        .noneMatch(email ->
+                                email.recipient().equals(recipient.value()) && !CurrentDetailsEmail.hasFailed(email)));
     }
 
     /**
@@ -97,7 +114,7 @@ public record CurrentDetails(Transactions transactions, Approvals approvals, Clo
         List<Refusal> refusals = new ArrayList<>();
         for (UUID id : bookingIds) {
             try {
-                sendIf(id, tx -> bookingsToEmail(tx, memberId).contains(id));
+                sendIf(id, (tx, recipient) -> bookingsToEmail(tx, memberId).contains(id));
             } catch (Refusal refusal) {
                 refusals.add(refusal);
             }
@@ -115,7 +132,7 @@ public record CurrentDetails(Transactions transactions, Approvals approvals, Clo
     }
 
     /** Tests the condition under the booking's locks. */
-    private boolean sendIf(UUID bookingId, Predicate<Transaction> isNeeded) {
+    private boolean sendIf(UUID bookingId, BiPredicate<Transaction, EmailAddress> isNeeded) {
         Function<Transaction, Booking> find =
                 tx -> tx.bookings().find(bookingId).orElseThrow(Refusal::notFound);
         return approvals
@@ -127,7 +144,8 @@ public record CurrentDetails(Transactions transactions, Approvals approvals, Clo
                     if (obstacle.isPresent()) {
                         throw obstacle.get().refusal();
                     }
-                    if (!isNeeded.test(locks.tx())) {
+                    if (!isNeeded.test(
+                            locks.tx(), recipientOf(locks.facts(), booking, locks.member(booking.memberId())))) {
                         return false;
                     }
                     new CurrentDetailsEmail(locks.forEmails(), approvals::waitsForAddress, clock.instant())

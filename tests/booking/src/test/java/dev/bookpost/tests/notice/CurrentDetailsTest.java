@@ -86,6 +86,24 @@ class CurrentDetailsTest extends DeskFixture {
         assertThat(queued()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void an_old_tab_still_sends_if_the_newer_email_failed_or_went_to_the_old_address(boolean hasBounced) {
+        String booking = book(room, 9);
+        String form = formOf(booking);
+        OWNER.post("/api/bookings/" + booking + "/reschedule", "{" + times(11) + "}")
+                .expect(200);
+        UUID moved = deliver().getLast().id();
+        if (hasBounced) {
+            store.bounces().add(moved, BounceType.SOFT, "4.2.2");
+        } else {
+            correctAddress();
+        }
+
+        assertThat(DESK.submit("/bookings/" + booking + "/resend", form)).contains("on its way");
+        assertThat(deliver()).map(Mail::kind).containsOnlyOnce("booking-confirmed");
+    }
+
     @Test
     void the_form_of_an_earlier_release_sends_nothing_while_an_email_is_queued() throws InterruptedException {
         String booking = book(room, 9);
@@ -211,6 +229,7 @@ class CurrentDetailsTest extends DeskFixture {
         OWNER.post("/api/bookings/" + moved + "/reschedule", "{" + times(14) + "}")
                 .expect(200);
         deliverAndBounce();
+        assertThat(DESK.page("/studio/day")).contains("Address blocked").doesNotContain("Send again");
         assertThat(sendAgain()).contains("address is blocked");
         correctAddress();
         deliver();

@@ -57,6 +57,17 @@ class ChosenPassTest extends StudioFixture {
     }
 
     @Test
+    void an_empty_id_is_refused_and_not_taken_for_none() {
+        Client.send(ann.client()
+                        .request("/api/bookings")
+                        .POST(BodyPublishers.ofString(
+                                request(yoga, 40, "'passId': ''").replace('\'', '"'))))
+                .expect(400);
+
+        assertThat(bookings(ann, "status")).isEmpty();
+    }
+
+    @Test
     void a_resource_that_needs_no_pass_charges_none_but_refuses_someone_elses() {
         UUID open = STUDIO.resource("'capacity': 9");
 
