@@ -18,7 +18,14 @@ import org.jspecify.annotations.NullMarked;
  * Runs a change to one booking or time under hour locks, so that other resources can be changed in other hours meanwhile.
  *
  * <p>Those locks can turn out to be too narrow. For example, a cancellation from 18:00 to 19:00 finds someone waiting from 18:00 to 20:00.
- * Adding a lock could deadlock, so the transaction is then rolled back, and runs again under the wide lock.
+ * Adding a lock could deadlock, so the transaction is then rolled back, and runs again under the wide lock. That happens if
+ *
+ * <ul>
+ *   <li>a new booking, a move or a waitlist entry finds an expired hold;
+ *   <li>the booking was moved while the change waited for its locks;
+ *   <li>someone waits for a time that overlaps the freed one but reaches beyond it; or
+ *   <li>the waitlist of another resource needs the freed teacher or room, or has the booking's own member on it ({@code PromotionReach}).
+ * </ul>
  */
 @NullMarked
 record NarrowChanges(Transactions transactions, BookingLifecycle lifecycle) {

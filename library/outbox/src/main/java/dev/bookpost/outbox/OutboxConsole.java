@@ -31,6 +31,15 @@ import org.slf4j.LoggerFactory;
  * The operators' web pages for an outbox, as a method from a request to a response that any HTTP server can call. It checks
  * the password and the origin of changes, and sets its own security headers. {@link JdkConsoleHandler} serves it with the
  * JDK's server. It is thread-safe.
+ *
+ * <p>These limits keep its pages quick in a large outbox:
+ *
+ * <ul>
+ *   <li>Some searches, such as one by domain, cover 50,000 emails at a time. Their bulk actions and exports still cover all emails.
+ *   <li>The tab Undelivered counts, lists and exports the latest 10,000 bounced emails and 10,000 skipped ones, among the latest 100,000
+ *       of each. A confirmation groups up to as many, and says so if its action covers more.
+ *   <li>An email's page lists its addresses and attachments only if its stored contents take at most 8 MiB.
+ * </ul>
  */
 @NullMarked
 public final class OutboxConsole {
