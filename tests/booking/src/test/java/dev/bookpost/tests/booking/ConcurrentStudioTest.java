@@ -58,6 +58,9 @@ class ConcurrentStudioTest extends StudioFixture {
                 .toList();
         for (int round = 0; round < rounds; round++) {
             Eventually.atOnce(MEMBERS, n -> actors.get(n).play());
+            // Someone whose cancellation returns a visit may now be eligible for another time, which is left to the
+            // review.
+            STUDIO.useCases.waitlists().review();
             assertSeats(actors);
         }
         int promotions = 0;
