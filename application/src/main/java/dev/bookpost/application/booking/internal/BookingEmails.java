@@ -84,8 +84,8 @@ public final class BookingEmails {
             sentences.addAll(remarks.newLength(resource, List.of(booking.slot())));
             sentences.addAll(remarks.teachers(resource, List.of(booking.slot())));
         }
-        // A confirmation adds a calendar entry that later emails must update. A request stays part of its series' one
-        // decision.
+        // A confirmation adds a calendar entry that later emails must update.
+        // A request stays part of its series' one decision.
         if (booking.state().status() == Status.CONFIRMED && booking.details().seriesId() != null) {
             facts.mark(booking.id(), Mark.EMAILED_SEPARATELY);
         }

@@ -101,8 +101,8 @@ public record CurrentDetailsEmail(LockedBookings locks, Predicate<Member> waitsF
     /** Otherwise a confirmation for a new time or place would look like the one that the member already has. */
     private static List<String> describe(Booking booking, List<Change> missed, Times times) {
         Texts texts = times.texts();
-        boolean isConfirmed =
-                booking.state().status() == Status.CONFIRMED; // A move makes an approved booking a request again.
+        // A move makes an approved booking a request again.
+        boolean isConfirmed = booking.state().status() == Status.CONFIRMED;
         String topics = missed.stream()
                 .filter(change ->
                         change.topic() != Topic.CALLED_OFF && (change.topic() != Topic.APPROVED || isConfirmed))

@@ -2,6 +2,7 @@ package dev.bookpost.application.booking.internal;
 
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record FailedDetails(LockedBookings locks, Predicate<Member> waitsForAddress, Instant now) {
 
+    /** The dates of one new email: they shared the one that failed, and have the same status now. */
+    private record Summary(UUID failedEmailId, BookingState.Status status) {}
+
     /** Dates that shared an email share the new one too, so that a year's series does not cause 52. */
     public void sendAgain(Member member) {
         Transaction tx = locks.tx();
@@ -33,7 +37,7 @@ public record FailedDetails(LockedBookings locks, Predicate<Member> waitsForAddr
                         tx.outbox().about(tx.bookings().idsOf(member)))
                 .toList();
         CurrentDetailsEmail current = new CurrentDetailsEmail(locks, waitsForAddress, now);
-        Map<List<Object>, List<Booking>> series = new LinkedHashMap<>();
+        Map<Summary, List<Booking>> series = new LinkedHashMap<>();
         for (Booking booking : upcoming) {
             Optional<TrackedMail> failed = emails.stream()
                     .filter(email -> booking.id().equals(email.reference()) || isAboutSeriesOf(booking, email))
@@ -41,7 +45,7 @@ public record FailedDetails(LockedBookings locks, Predicate<Member> waitsForAddr
                     .filter(CurrentDetailsEmail::hasFailed);
             if (failed.isPresent() && isAboutSeriesOf(booking, failed.get()) && !current.isCalledOff(booking)) {
                 series.computeIfAbsent(
-                                List.of(failed.get().id(), booking.state().status()), key -> new ArrayList<>())
+                                new Summary(failed.get().id(), booking.state().status()), key -> new ArrayList<>())
                         .add(booking);
             } else if (failed.isPresent()) {
                 current.send(booking);
