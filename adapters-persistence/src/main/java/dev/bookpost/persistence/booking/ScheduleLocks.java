@@ -10,11 +10,10 @@ import static dev.bookpost.persistence.jdbc.SqlTemplate.parameter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
+import dev.bookpost.persistence.jdbc.internal.EpochSeconds;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -71,15 +70,11 @@ record ScheduleLocks(DSLContext db) {
                 LOCK_HOURS
                         .on(db)
                         .bind(RESOURCE.ID, resourceId)
-                        .bind(FIRST_SECONDS, asArray(slots, slot -> slot.start().getEpochSecond()))
-                        .bind(LAST_SECONDS, asArray(slots, slot -> slot.end().getEpochSecond() - 1))));
+                        .bind(FIRST_SECONDS, EpochSeconds.array(slots, Slot::start))
+                        .bind(
+                                LAST_SECONDS,
+                                EpochSeconds.array(slots, slot -> slot.end().minusSeconds(1)))));
         return locked.toList();
-    }
-
-    private static String asArray(List<Slot> slots, ToLongFunction<Slot> second) {
-        return slots.stream()
-                .map(slot -> Long.toString(second.applyAsLong(slot)))
-                .collect(Collectors.joining(",", "{", "}"));
     }
 
     List<Resource> lockWithShared(Collection<UUID> resourceIds) {

@@ -17,6 +17,7 @@ import dev.bookpost.domain.waitlist.internal.Freed;
 import dev.bookpost.persistence.generated.tables.records.WaitlistEntryRecord;
 import dev.bookpost.persistence.jdbc.ResultRow;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
+import dev.bookpost.persistence.jdbc.internal.EpochSeconds;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +26,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -95,15 +95,12 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
                 .on(db)
                 .bind(RESOURCE_IDS, resourceIds.toArray(UUID[]::new))
                 .bind(BOOKING_IDS, freed.bookingIds().toArray(UUID[]::new))
-                .bind(STARTS, seconds(freed.periods(), Slot::start))
-                .bind(ENDS, seconds(freed.periods(), period -> period.end().plusNanos(999_999_999))) // rounds up
+                .bind(STARTS, EpochSeconds.array(freed.periods(), Slot::start))
+                .bind(
+                        ENDS,
+                        EpochSeconds.array(
+                                freed.periods(), period -> period.end().plusNanos(999_999_999))) // rounds up
                 .fetch(JooqWaitlistRepository::readEntry);
-    }
-
-    private static String seconds(List<Slot> periods, Function<Slot, Instant> moment) {
-        return periods.stream()
-                .map(period -> Long.toString(moment.apply(period).getEpochSecond()))
-                .collect(Collectors.joining(",", "{", "}"));
     }
 
     /** A booking at a class's old time also frees the seat that is held for it in the new session. */

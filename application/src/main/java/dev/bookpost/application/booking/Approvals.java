@@ -113,7 +113,10 @@ public record Approvals(
         new FailedDetails(locks.forEmails(), this::waitsForAddress, clock.instant()).sendAgain(member);
     }
 
-    /** To be called when a member has been saved with a confirmed address, which may be the one that they had. */
+    /**
+     * To be called when a member has been saved with a confirmed address, which may be the one that they had. It does not take the
+     * caller's {@link BookingLocks}, which hold the member as they were before.
+     */
     @Internal
     public void afterConfirmation(Transaction tx, Member before, Member confirmed) {
         if (!before.emailConfirmed()) {

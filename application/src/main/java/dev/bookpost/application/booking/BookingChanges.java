@@ -77,7 +77,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
                             .filter(booking -> booking.isAhead(clock.instant()))
                             .map(Booking::resourceId)
                             .collect(Collectors.toSet());
-            return lifecycle().cancelAndClose(tx, resourceIds, span, cleanReason);
+            return new CallOff(lifecycle(), span, cleanReason).cancelAndClose(tx, resourceIds);
         });
     }
 

@@ -9,7 +9,6 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingRepository;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
@@ -26,7 +25,6 @@ import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -341,38 +339,9 @@ public final class BookingLifecycle {
         listeners.forEach(listener -> listener.onSeriesRequested(dates, locks));
     }
 
-    /** Closes the resources for a period and cancels their bookings in it. Returns how many were cancelled. */
-    int cancelAndClose(Transaction tx, Set<UUID> resourceIds, Slot period, String reason) {
-        BookingLocks locks = new BookingLocks(tx, this);
-        locks.setClosingReason(reason);
-        locks.lockResources(resourceIds.stream());
-        List<Booking> affected = new ArrayList<>();
-        for (UUID id : resourceIds) {
-            locks.save(locks.resource(id).closedDuring(period, clock.instant()));
-            affected.addAll(tx.bookings()
-                    .withMembers(new Filter(null, id, null, period.start(), period.end()))
-                    .keySet());
-        }
-        lockWithWaiting(
-                locks,
-                affected.stream().map(Booking::memberId),
-                Freed.during(List.of(period)).andSeatsOf(affected));
-        for (UUID id : resourceIds) {
-            listeners.forEach(listener -> listener.beforeClosing(id, period, locks));
-        }
-        List<Booking> locked = affected.stream().map(locks::lock).toList();
-        List<Booking> live = locked.stream()
-                .filter(booking -> booking.isAhead(clock.instant()))
-                .toList();
-        new ClosureRefunds(this)
-                .excuse(
-                        locks,
-                        locked.stream()
-                                .filter(booking -> !booking.state().isLive())
-                                .toList());
-        live.forEach(booking -> changeStatus(
-                locks, booking, BookingState.cancelled(BookingState.Actor.OPERATOR, reason, clock.instant())));
-        return live.size();
+    /** Tells the listeners that a resource's bookings in a period are about to be cancelled. */
+    void beforeClosing(BookingLocks locks, UUID resourceId, Slot period) {
+        listeners.forEach(listener -> listener.beforeClosing(resourceId, period, locks));
     }
 
     void expireHolds(Transaction tx) {

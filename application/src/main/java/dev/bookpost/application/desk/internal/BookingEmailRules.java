@@ -78,18 +78,19 @@ record BookingEmailRules(Transaction tx) implements ServiceEmails {
         ResendRefusal.UNVERIFIABLE.throwIf(!canCheck(email.kind()));
         Booking booking = tx.bookings().find(email.reference()).orElseThrow(ResendRefusal.UNVERIFIABLE::exception);
         Member member = tx.members().findUnlessErased(booking.memberId()).orElseThrow(ResendRefusal.ERASED::exception);
-        ResendRefusal.OUTDATED.throwIf(!hasSameStatus(email, booking) || !hasSameDetails(email, booking));
+        Resource resource = tx.resources().get(booking.resourceId());
+        ResendRefusal.OUTDATED.throwIf(!hasSameStatus(email, booking, resource) || !hasSameDetails(email, resource));
         ResendRefusal.NOT_MEMBERS_ADDRESS.throwIf(!member.hasEmail());
         return member.email().value();
     }
 
-    private boolean hasSameStatus(Mail email, Booking booking) {
+    private boolean hasSameStatus(Mail email, Booking booking, Resource resource) {
         Predicate<Booking> isThatBooking = other -> other.id().equals(booking.id());
         if (OF_ONE_BOOKING.contains(email.kind())) {
             BookingMails.Contents said = parse(email, BookingMails.Contents.class);
             // A dead email can have a link that confirms the address that it was written to.
             ResendRefusal.UNVERIFIABLE.throwIf(said.token() != null);
-            return allHave(said.state().status(), List.of(said.slot()), booking, isThatBooking);
+            return allHave(said.state().status(), List.of(said.slot()), booking, resource, isThatBooking);
         }
         Status ofSeries = OF_SERIES.get(email.kind());
         return ofSeries == null
@@ -97,20 +98,21 @@ record BookingEmailRules(Transaction tx) implements ServiceEmails {
                         requireNonNull(OTHER_NOTICES.get(email.kind())),
                         timesIn(email),
                         booking,
+                        resource,
                         isThatBooking.and(other ->
                                 other.details().offered() || !email.kind().equals(Notice.WAITLIST_OFFER)))
                 : allHave(
                         ofSeries,
                         timesIn(email),
                         booking,
+                        resource,
                         other -> Objects.equals(
                                 other.details().seriesId(), booking.details().seriesId()));
     }
 
     /** An email that says that a booking has ended sends nobody anywhere, so its details do not matter. */
-    private boolean hasSameDetails(Mail email, Booking booking) {
-        StatedDetails details =
-                new StatedDetails(new BookingFacts(tx), tx.resources().get(booking.resourceId()), email.locale());
+    private boolean hasSameDetails(Mail email, Resource resource) {
+        StatedDetails details = new StatedDetails(new BookingFacts(tx), resource, email.locale());
         return switch (email.kind()) {
             case BookingMails.RECEIVED, BookingMails.CONFIRMED, BookingMails.CHANGED ->
                 details.match(parse(email, BookingMails.Contents.class));
@@ -121,8 +123,8 @@ record BookingEmailRules(Transaction tx) implements ServiceEmails {
     }
 
     /** Whether, at each time, one of the described bookings has this status. They have the member and resource of the first. */
-    private boolean allHave(Status status, List<Slot> times, Booking first, Predicate<Booking> isDescribed) {
-        Resource resource = tx.resources().get(first.resourceId());
+    private boolean allHave(
+            Status status, List<Slot> times, Booking first, Resource resource, Predicate<Booking> isDescribed) {
         Instant from =
                 times.stream().map(Slot::start).min(Comparator.naturalOrder()).orElseThrow();
         Set<Booking> own = tx.bookings()

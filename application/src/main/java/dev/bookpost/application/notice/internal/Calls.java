@@ -25,10 +25,9 @@ public record Calls(Transactions transactions, Clock clock) {
     /** Returns who missed a change in the filter's resource and period, with the most urgent first. */
     public List<CallRepository.Call> open(Member reader, Filter filter, int limit) {
         Access.toRead(reader);
-        return transactions.call(tx -> StudioRepositories.of(tx)
-                .calls()
-                .map(calls -> new OpenCalls(tx, clock.instant()).list(filter, limit))
-                .orElse(List.of()));
+        return transactions.call(tx -> StudioRepositories.of(tx).calls().isPresent()
+                ? new OpenCalls(tx, clock.instant()).list(filter, limit)
+                : List.of());
     }
 
     /** Ticks off what staff saw of a member's call. Doing it again changes nothing. */
