@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -29,6 +30,8 @@ final class BookingBench {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     private record Round(double reads, double refusals, double accepted, double idleMillis, double busyMillis) {}
+
+    private record Overload(Load load, double emailsPerBooking) {}
 
     private final Installation site;
     private final int port;
@@ -113,8 +116,13 @@ final class BookingBench {
     private void runRound(BenchRun run, int round) throws ExecutionException, InterruptedException {
         run.progress(round > 0 ? "round " + round : "warm-up round " + (round + WARM_UP_ROUNDS));
         rounds.add(measure());
+        awaitEmails();
+    }
+
+    /** One round's emails would slow down the next round. */
+    private void awaitEmails() throws InterruptedException {
         while (site.sql.fetchExists(DSL.table("email_outbox"), DSL.condition("not dead and due_at <= now()"))) {
-            TimeUnit.MILLISECONDS.sleep(50); // this round's emails would slow down the next round's reads
+            TimeUnit.MILLISECONDS.sleep(50);
         }
     }
 
@@ -137,33 +145,53 @@ final class BookingBench {
     }
 
     static void overload(BenchRun run) throws IOException, ExecutionException, InterruptedException {
-        try (Installation site = new Installation(run)) {
-            BookingBench bench = new BookingBench(run, site);
-            run.progress("warming up");
-            bench.bookFreeRooms(CONNECTIONS, 6 * bench.millis).await(201, 503);
-            int before = site.sink.surplus();
-            run.progress("800 connections");
-            Load load = new Load(bench.port, 800, 4 * bench.millis, (http, i) -> {
-                        int status = bench.bookFreeRoom(http);
-                        LockSupport.parkNanos(status == 201 ? 0 : RETRY_AFTER.toNanos());
-                        return status;
-                    })
-                    .await(201, 503);
-            run.report(
-                    "Emails sent during the overload, per accepted booking",
-                    List.of((site.sink.surplus() - before)
-                            / (double) load.millis(201).size()));
-            run.report("Milliseconds until a 201", load.millis(201));
-            if (load.millis(503).isEmpty()) {
+        try (Sides sides = Sides.open(run)) {
+            List<BookingBench> benches = new ArrayList<>();
+            for (Installation site : sides.sites()) {
+                BookingBench bench = new BookingBench(run, site);
+                run.progress("warming up");
+                bench.bookFreeRooms(CONNECTIONS, 6 * bench.millis).await(201, 503);
+                bench.awaitEmails();
+                benches.add(bench);
+            }
+            List<List<Overload>> results =
+                    sides.inTurns(side -> benches.get(side).measureOverload());
+            sides.report(
+                    "Accepted bookings per second",
+                    results,
+                    result -> result.load().perSecond(201));
+            sides.report(
+                    "Median milliseconds until a 201",
+                    results,
+                    result -> result.load().medianMillis(201));
+            sides.report("Emails sent during the overload, per accepted booking", results, Overload::emailsPerBooking);
+            IntFunction<List<Double>> times = status -> results.getFirst().stream()
+                    .flatMap(result -> result.load().millis(status).stream())
+                    .toList();
+            run.report("Milliseconds until a 201", times.apply(201));
+            if (times.apply(503).isEmpty()) {
                 run.progress("no request was refused");
             } else {
                 run.report(
                         "Milliseconds until a 503",
-                        load.millis(503).stream()
+                        times.apply(503).stream()
                                 .map(time -> time - RETRY_AFTER.toMillis())
                                 .toList());
             }
         }
+    }
+
+    private Overload measureOverload() throws ExecutionException, InterruptedException {
+        int before = site.sink.surplus();
+        Load load = new Load(port, 800, 4 * millis, (http, i) -> {
+                    int status = bookFreeRoom(http);
+                    LockSupport.parkNanos(status == 201 ? 0 : RETRY_AFTER.toNanos());
+                    return status;
+                })
+                .await(201, 503);
+        int emails = site.sink.surplus() - before;
+        awaitEmails();
+        return new Overload(load, emails / (double) load.millis(201).size());
     }
 
     private Load bookFreeRooms(int connections, long time) {

@@ -9,7 +9,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -84,38 +87,58 @@ final class DrainBench {
         }
     }
 
-    static void scale(BenchRun run) throws IOException, InterruptedException {
-        try (Installation site = new Installation(run)) {
-            compareOneAndFour(run, site, "dispatchers", "--roles=dispatcher");
-            Path folder = Files.createTempDirectory("bookpost-bench");
-            try (KafkaServer kafka = KafkaServer.start(folder)) {
-                String brokers = "--kafka-bootstrap=" + kafka.address();
-                site.serve("--roles=publisher", brokers);
-                compareOneAndFour(run, site, "Kafka consumers", "--roles=consumer", brokers);
+    static void scale(BenchRun run) throws IOException, ExecutionException, InterruptedException {
+        Path folder = Files.createTempDirectory("bookpost-bench");
+        List<KafkaServer> brokers = new ArrayList<>();
+        try (Sides sides = Sides.open(run)) {
+            compareOneAndFour(sides, "dispatchers", side -> new String[] {"--roles=dispatcher"});
+            IntFunction<String> broker =
+                    side -> "--kafka-bootstrap=" + brokers.get(side).address();
+            for (int side = 0; side < sides.sites().size(); side++) {
+                brokers.add(KafkaServer.start(Files.createDirectory(folder.resolve("side" + side))));
+                sides.sites().get(side).serve("--roles=publisher", broker.apply(side));
             }
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.toList().reversed()) {
-                    Files.delete(file);
-                }
+            compareOneAndFour(sides, "Kafka consumers", side -> new String[] {"--roles=consumer", broker.apply(side)});
+        } finally {
+            for (KafkaServer broker : brokers) {
+                broker.close();
+            }
+        }
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.toList().reversed()) {
+                Files.delete(file);
             }
         }
     }
 
-    private static void compareOneAndFour(BenchRun run, Installation site, String name, String... options)
-            throws IOException, InterruptedException {
-        run.progress(name + ": one, then four");
-        site.serve(options);
-        warmUpThenSlowDown(site, run.size(3_000));
-        double one = sendBacklog(site, run.size(1_500));
-        for (int i = 1; i < 4; i++) {
-            site.serve(options);
+    /** One process only waits for the mail server, so it needs a single round. */
+    private static void compareOneAndFour(Sides sides, String name, IntFunction<String[]> options)
+            throws IOException, ExecutionException, InterruptedException {
+        BenchRun run = sides.run();
+        List<List<Double>> one = new ArrayList<>();
+        for (int side = 0; side < sides.sites().size(); side++) {
+            Installation site = sides.sites().get(side);
+            run.progress(name + ": one, then warming up four");
+            site.serve(options.apply(side));
+            warmUpThenSlowDown(site, run.size(3_000));
+            one.add(List.of(sendBacklog(site, run.size(1_500))));
+            for (int i = 1; i < 4; i++) {
+                site.serve(options.apply(side));
+            }
+            warmUpThenSlowDown(site, run.size(12_000));
         }
-        warmUpThenSlowDown(site, run.size(12_000));
-        double four = sendBacklog(site, run.size(6_000));
-        site.stopProcesses();
-        BenchRun.check(site.sink.surplus() == 0, "Some emails were sent twice");
-        run.report("Emails per second at 50 ms each, for one of the " + name, List.of(one));
-        run.report("Send rate: four " + name + " / one (no duplicates)", List.of(four / one));
+        List<List<Double>> four =
+                sides.inTurns(side -> sendBacklog(sides.sites().get(side), run.size(6_000)));
+        for (Installation site : sides.sites()) {
+            site.stopProcesses();
+            BenchRun.check(site.sink.surplus() == 0, "Some emails were sent twice");
+        }
+        sides.report("Emails per second at 50 ms each, for one of the " + name, one, Function.identity());
+        sides.report("Emails per second at 50 ms each, for four " + name, four, Function.identity());
+        double rateOfOne = one.getFirst().getFirst();
+        run.report(
+                "Send rate: four " + name + " / one (no duplicates)",
+                four.getFirst().stream().map(rate -> rate / rateOfOne).toList());
     }
 
     private static void warmUpThenSlowDown(Installation site, int emails) throws InterruptedException {

@@ -10,6 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Reading the event feed at two sizes, and its webhook catching up. */
@@ -61,8 +62,8 @@ final class EventsBench {
         from generate_series(1, ?) i""", isNumbered, count);
     }
 
-    private static void catchUp(BenchRun run) throws IOException, InterruptedException {
-        int events = run.size(100_000);
+    /** A long backlog takes minutes, so the sides take turns with short ones after it. */
+    private static void catchUp(BenchRun run) throws IOException, ExecutionException, InterruptedException {
         BlockingQueue<String> received = new LinkedBlockingQueue<>();
         HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/", exchange -> {
@@ -73,24 +74,39 @@ final class EventsBench {
             }
         });
         receiver.start();
-        try (Installation site = new Installation(run)) {
-            site.serve(
-                    "--events-webhook-url=http://localhost:"
-                            + receiver.getAddress().getPort(),
-                    "--events-webhook-secret=whsec_" + "A".repeat(32));
-            run.progress("catching up");
-            addEvents(site, events, false);
-            long start = System.nanoTime();
-            for (Object id : site.sql.fetchValues(
-                    "select id::text from studio_event where booking_id is not null order by seq")) {
-                BenchRun.check(
-                        id.equals(received.poll(2, TimeUnit.MINUTES)), "An event is missing, repeated or out of order");
+        try (Sides sides = Sides.open(run)) {
+            List<List<Double>> first = new ArrayList<>();
+            for (Installation site : sides.sites()) {
+                site.serve(
+                        "--events-webhook-url=http://localhost:"
+                                + receiver.getAddress().getPort(),
+                        "--events-webhook-secret=whsec_" + "A".repeat(32));
+                run.progress("catching up");
+                first.add(List.of(postBacklog(site, run.size(100_000), received)));
             }
-            run.report(
-                    "Events per second to the webhook, from a backlog",
-                    List.of(events * 1e9 / (System.nanoTime() - start)));
+            sides.report("Events per second to the webhook, from a long backlog", first, Function.identity());
+            if (sides.hasBaseline()) {
+                sides.report(
+                        "Events per second to the webhook, from short backlogs",
+                        sides.inTurns(side -> postBacklog(sides.sites().get(side), run.size(5_000), received)),
+                        Function.identity());
+            }
         } finally {
             receiver.stop(0);
         }
+    }
+
+    /** Returns events per second. */
+    private static double postBacklog(Installation site, int events, BlockingQueue<String> received)
+            throws InterruptedException {
+        Object last = site.sql.fetchValue("select coalesce(max(seq), 0) from studio_event");
+        addEvents(site, events, false);
+        long start = System.nanoTime();
+        for (Object id : site.sql.fetchValues(
+                "select id::text from studio_event where booking_id is not null and seq > ? order by seq", last)) {
+            BenchRun.check(
+                    id.equals(received.poll(2, TimeUnit.MINUTES)), "An event is missing, repeated or out of order");
+        }
+        return events * 1e9 / (System.nanoTime() - start);
     }
 }

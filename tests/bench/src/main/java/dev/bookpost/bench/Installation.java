@@ -48,15 +48,31 @@ final class Installation implements AutoCloseable {
 
     /** Runs the service from this class path, on the current schema. */
     Installation(BenchRun run, String classPath) throws IOException {
+        this(createDatabase(run), classPath);
+        Migrations.migrate(pool);
+    }
+
+    private Installation(String databaseUrl, String classPath) throws IOException {
         this.classPath = classPath;
+        pool.setJdbcUrl(databaseUrl);
+        sink = new Sink();
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stopProcesses));
+    }
+
+    /** Runs the service from this class path, on the schema that it creates itself. */
+    static Installation withOwnSchema(BenchRun run, String classPath) throws IOException {
+        Installation site = new Installation(createDatabase(run), classPath);
+        site.serve();
+        site.stopProcesses();
+        return site;
+    }
+
+    private static String createDatabase(BenchRun run) {
         String name = "bench" + System.nanoTime();
         DSL.using(run.server().dataSource("postgres"), SQLDialect.POSTGRES)
                 .createDatabase(name)
                 .execute();
-        pool.setJdbcUrl(run.server().url(name));
-        Migrations.migrate(pool);
-        sink = new Sink();
-        Runtime.getRuntime().addShutdownHook(new Thread(this::stopProcesses));
+        return run.server().url(name);
     }
 
     /** Starts a process and returns its HTTP port once it is ready. {@code -Dbench.jvm} adds a JVM option, such as a

@@ -87,10 +87,6 @@ final class LibraryBench {
     }
 
     /** Takes the start of the name of the JDBC driver's jar. */
-    static String classPath(String driver) throws IOException {
-        return classPath(driver, library());
-    }
-
     static String classPath(String driver, Path library) {
         String[] own = System.getProperty("java.class.path").split(File.pathSeparator);
         Stream<String> dependencies = Stream.of(own).filter(jar -> {

@@ -9,6 +9,7 @@ import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.store.IdleEmails;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,13 +48,18 @@ final class MysqlBench {
 
     private static void send(BenchRun run, MysqlInstallation site)
             throws IOException, InterruptedException, SQLException {
+        String baseline = System.getProperty("bench.baseline");
         Sink sink = new Sink();
         List<MysqlSender> senders = new ArrayList<>();
         try {
-            for (MysqlPeer.Mode mode : MysqlPeer.Mode.values()) {
-                if (mode != MysqlPeer.Mode.LOCK_AND_FETCH || site.product == SQLDialect.MYSQL) {
-                    senders.add(new MysqlSender(mode, site, sink));
-                }
+            Path library = LibraryBench.library();
+            senders.add(new MysqlSender(MysqlPeer.Mode.LIBRARY, library, site, sink));
+            if (baseline != null) {
+                senders.add(new MysqlSender(MysqlPeer.Mode.BASELINE, Path.of(baseline), site, sink));
+            }
+            senders.add(new MysqlSender(MysqlPeer.Mode.FETCH, library, site, sink));
+            if (site.product == SQLDialect.MYSQL) {
+                senders.add(new MysqlSender(MysqlPeer.Mode.LOCK_AND_FETCH, library, site, sink));
             }
             run.progress("warming up");
             for (MysqlSender sender : senders) {
@@ -70,8 +76,12 @@ final class MysqlBench {
         }
         senders.forEach(sender -> run.report("Emails per second, " + sender.mode.label, sender.rates));
         MysqlSender best = Collections.max(
-                senders.subList(1, senders.size()), Comparator.comparingDouble(peer -> BenchRun.median(peer.rates)));
+                senders.stream().filter(sender -> !sender.mode.isLibrary()).toList(),
+                Comparator.comparingDouble(peer -> BenchRun.median(peer.rates)));
         run.reportRatio("Our rate / rate of " + best.mode.label, senders.getFirst().rates, best.rates);
+        if (baseline != null) {
+            run.reportRatio("Our rate / the baseline's", senders.getFirst().rates, senders.get(1).rates);
+        }
     }
 
     private static void claim(BenchRun run, MysqlInstallation site) throws SQLException {
@@ -96,7 +106,7 @@ final class MysqlBench {
     private static ClaimEmailsUseCase prepare(MysqlInstallation site, String name, int claims, int others)
             throws SQLException {
         HikariDataSource pool = site.createDatabase(name);
-        MysqlSender.enqueue(pool, claims * BATCH, number -> MysqlPeer.email().group("order:" + number));
+        MysqlPeer.enqueue(pool, claims * BATCH, number -> MysqlPeer.email().group("order:" + number));
         IdleEmails.insert(pool, "DEAD", others);
         IdleEmails.insert(pool, "PENDING", others);
         DSL.using(pool, site.product).fetch("analyze table bookpost_email");

@@ -18,17 +18,20 @@ import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * An application on MariaDB or MySQL that sends a backlog through the packaged library's SMTP client. Each line of input
- * starts or stops it.
+ * makes it enqueue, start or stop. It enqueues for itself, so that another release keeps its own schema.
  */
 @NullMarked
 final class MysqlPeer {
@@ -36,6 +39,7 @@ final class MysqlPeer {
     /** What takes the emails from the database. The library comes first. */
     enum Mode {
         LIBRARY("the library"),
+        BASELINE("the baseline's library"),
         FETCH("db-scheduler with fetch"),
         LOCK_AND_FETCH("db-scheduler with lock-and-fetch");
 
@@ -44,9 +48,14 @@ final class MysqlPeer {
         Mode(String label) {
             this.label = label;
         }
+
+        boolean isLibrary() {
+            return this == LIBRARY || this == BASELINE;
+        }
     }
 
-    static final String STOPPED = "stopped";
+    static final String ENQUEUE = "enqueue ";
+    static final String DONE = "done";
 
     private MysqlPeer() {}
 
@@ -57,18 +66,34 @@ final class MysqlPeer {
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl(arguments[1]);
-            while (commands.readLine() != null) {
-                AutoCloseable sending = mode == Mode.LIBRARY
-                        ? MailOutbox.builder(pool)
-                                .smtp(MailServer.unencrypted("localhost", port))
-                                .from(LibraryPeer.FROM)
-                                .open()
-                        : startScheduler(mode, pool, port);
-                try (sending) {
-                    commands.readLine();
+            for (String command = commands.readLine(); command != null; command = commands.readLine()) {
+                if (command.startsWith(ENQUEUE)) {
+                    enqueue(pool, Integer.parseInt(command.substring(ENQUEUE.length())), number -> email());
+                } else {
+                    AutoCloseable sending = mode.isLibrary()
+                            ? MailOutbox.builder(pool)
+                                    .smtp(MailServer.unencrypted("localhost", port))
+                                    .from(LibraryPeer.FROM)
+                                    .open()
+                            : startScheduler(mode, pool, port);
+                    try (sending) {
+                        commands.readLine();
+                    }
                 }
-                System.out.println(STOPPED);
+                System.out.println(DONE);
             }
+        }
+    }
+
+    /** Creates the outbox's tables if they are missing. */
+    static void enqueue(DataSource pool, int emails, IntFunction<OutgoingEmail> email) throws SQLException {
+        try (MailOutbox outbox = MailOutbox.builder(pool).from(LibraryPeer.FROM).build();
+                Connection connection = pool.getConnection()) {
+            connection.setAutoCommit(false);
+            for (int number = 0; number < emails; number++) {
+                outbox.enqueue(connection, email.apply(number));
+            }
+            connection.commit();
         }
     }
 

@@ -4,10 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.kagkarlsson.scheduler.serializer.Serializer;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -15,8 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
-import javax.sql.DataSource;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
@@ -44,18 +41,19 @@ final class MysqlSender implements AutoCloseable {
     private final DSLContext sql;
     private final Process process;
 
-    MysqlSender(MysqlPeer.Mode mode, MysqlInstallation site, Sink sink) throws IOException {
+    MysqlSender(MysqlPeer.Mode mode, Path library, MysqlInstallation site, Sink sink) throws IOException {
         this.mode = mode;
         this.sink = sink;
         pool = site.createDatabase(mode.name().toLowerCase(Locale.ROOT));
         sql = DSL.using(pool, site.product);
-        if (mode != MysqlPeer.Mode.LIBRARY) {
+        if (!mode.isLibrary()) {
             sql.execute(CREATE_TASKS);
         }
         process = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
                         "-cp",
-                        LibraryBench.classPath(site.product == SQLDialect.MYSQL ? "mysql-connector" : "mariadb-java"),
+                        LibraryBench.classPath(
+                                site.product == SQLDialect.MYSQL ? "mysql-connector" : "mariadb-java", library),
                         MysqlPeer.class.getName(),
                         mode.name(),
                         pool.getJdbcUrl(),
@@ -67,8 +65,8 @@ final class MysqlSender implements AutoCloseable {
     /** Returns emails per second. */
     double send(int emails) throws IOException, InterruptedException, SQLException {
         double rate;
-        if (mode == MysqlPeer.Mode.LIBRARY) {
-            enqueue(pool, emails, number -> MysqlPeer.email());
+        if (mode.isLibrary()) {
+            ask(MysqlPeer.ENQUEUE + emails);
             rate = drain(emails, "bookpost_email", "lane in ('URGENT', 'SENDING')");
         } else {
             addTasks(emails);
@@ -76,18 +74,6 @@ final class MysqlSender implements AutoCloseable {
         }
         BenchRun.check(sink.surplus() == 0, mode.label + " sent " + sink.surplus() + " duplicates");
         return rate;
-    }
-
-    /** Creates the outbox's tables if they are missing. */
-    static void enqueue(DataSource pool, int emails, IntFunction<OutgoingEmail> email) throws SQLException {
-        try (MailOutbox outbox = MailOutbox.builder(pool).from(LibraryPeer.FROM).build();
-                Connection connection = pool.getConnection()) {
-            connection.setAutoCommit(false);
-            for (int number = 0; number < emails; number++) {
-                outbox.enqueue(connection, email.apply(number));
-            }
-            connection.commit();
-        }
     }
 
     /** The keys ascend like the outbox's, because random ones would scatter db-scheduler's reads and writes. */
@@ -115,9 +101,14 @@ final class MysqlSender implements AutoCloseable {
             TimeUnit.MILLISECONDS.sleep(1);
         }
         double rate = emails * 1e9 / (System.nanoTime() - sink.firstAcceptedAt());
-        process.outputWriter(UTF_8).append("stop\n").flush();
-        BenchRun.check(MysqlPeer.STOPPED.equals(process.inputReader(UTF_8).readLine()), mode.label + " did not stop");
+        ask("stop");
         return rate;
+    }
+
+    private void ask(String command) throws IOException {
+        process.outputWriter(UTF_8).append(command).append('\n').flush();
+        BenchRun.check(
+                MysqlPeer.DONE.equals(process.inputReader(UTF_8).readLine()), mode.label + " did not " + command);
     }
 
     @Override
