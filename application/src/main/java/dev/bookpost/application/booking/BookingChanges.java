@@ -77,7 +77,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
                             .filter(booking -> booking.isAhead(clock.instant()))
                             .map(Booking::resourceId)
                             .collect(Collectors.toSet());
-            return new CallOff(lifecycle(), span, cleanReason).cancelAndClose(tx, resourceIds);
+            return new CancelAndClose(lifecycle(), span, cleanReason).run(tx, resourceIds);
         });
     }
 

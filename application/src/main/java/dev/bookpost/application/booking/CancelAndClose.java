@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** Calls off a period: closes it, cancels its bookings, and excuses those that were cancelled too late. */
+/** Closes a period, cancels its bookings, and excuses those that were cancelled too late. */
 @NullMarked
-record CallOff(BookingLifecycle lifecycle, Slot period, String reason) {
+record CancelAndClose(BookingLifecycle lifecycle, Slot period, String reason) {
 
     /** Returns how many bookings were cancelled. */
-    int cancelAndClose(Transaction tx, Set<UUID> resourceIds) {
+    int run(Transaction tx, Set<UUID> resourceIds) {
         BookingLocks locks = new BookingLocks(tx, lifecycle);
         locks.setClosingReason(reason);
         locks.lockResources(resourceIds.stream());
