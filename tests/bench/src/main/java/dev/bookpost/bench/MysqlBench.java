@@ -106,7 +106,7 @@ final class MysqlBench {
     private static ClaimEmailsUseCase prepare(MysqlInstallation site, String name, int claims, int others)
             throws SQLException {
         HikariDataSource pool = site.createDatabase(name);
-        MysqlPeer.enqueue(pool, claims * BATCH, number -> MysqlPeer.email().group("order:" + number));
+        MysqlBacklog.enqueue(pool, claims * BATCH, number -> MysqlPeer.email().group("order:" + number));
         IdleEmails.insert(pool, "DEAD", others);
         IdleEmails.insert(pool, "PENDING", others);
         DSL.using(pool, site.product).fetch("analyze table bookpost_email");

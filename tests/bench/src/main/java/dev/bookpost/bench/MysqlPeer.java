@@ -18,25 +18,22 @@ import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.function.IntFunction;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * An application on MariaDB or MySQL that sends a backlog through the packaged library's SMTP client. Each line of input
- * makes it enqueue, start or stop. It enqueues for itself, so that another release keeps its own schema.
+ * starts or stops it.
  */
 @NullMarked
 final class MysqlPeer {
 
-    /** What takes the emails from the database. The library comes first. */
+    /** What takes the emails from the database.  */
     enum Mode {
         LIBRARY("the library"),
         BASELINE("the baseline's library"),
@@ -54,8 +51,7 @@ final class MysqlPeer {
         }
     }
 
-    static final String ENQUEUE = "enqueue ";
-    static final String DONE = "done";
+    static final String STOPPED = "stopped";
 
     private MysqlPeer() {}
 
@@ -66,34 +62,18 @@ final class MysqlPeer {
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl(arguments[1]);
-            for (String command = commands.readLine(); command != null; command = commands.readLine()) {
-                if (command.startsWith(ENQUEUE)) {
-                    enqueue(pool, Integer.parseInt(command.substring(ENQUEUE.length())), number -> email());
-                } else {
-                    AutoCloseable sending = mode.isLibrary()
-                            ? MailOutbox.builder(pool)
-                                    .smtp(MailServer.unencrypted("localhost", port))
-                                    .from(LibraryPeer.FROM)
-                                    .open()
-                            : startScheduler(mode, pool, port);
-                    try (sending) {
-                        commands.readLine();
-                    }
+            while (commands.readLine() != null) {
+                AutoCloseable sending = mode.isLibrary()
+                        ? MailOutbox.builder(pool)
+                                .smtp(MailServer.unencrypted("localhost", port))
+                                .from(LibraryPeer.FROM)
+                                .open()
+                        : startScheduler(mode, pool, port);
+                try (sending) {
+                    commands.readLine();
                 }
-                System.out.println(DONE);
+                System.out.println(STOPPED);
             }
-        }
-    }
-
-    /** Creates the outbox's tables if they are missing. */
-    static void enqueue(DataSource pool, int emails, IntFunction<OutgoingEmail> email) throws SQLException {
-        try (MailOutbox outbox = MailOutbox.builder(pool).from(LibraryPeer.FROM).build();
-                Connection connection = pool.getConnection()) {
-            connection.setAutoCommit(false);
-            for (int number = 0; number < emails; number++) {
-                outbox.enqueue(connection, email.apply(number));
-            }
-            connection.commit();
         }
     }
 

@@ -39,6 +39,7 @@ final class MysqlSender implements AutoCloseable {
     private final Sink sink;
     private final HikariDataSource pool;
     private final DSLContext sql;
+    private final String classPath;
     private final Process process;
 
     MysqlSender(MysqlPeer.Mode mode, Path library, MysqlInstallation site, Sink sink) throws IOException {
@@ -49,15 +50,16 @@ final class MysqlSender implements AutoCloseable {
         if (!mode.isLibrary()) {
             sql.execute(CREATE_TASKS);
         }
-        process = new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-cp",
-                        LibraryBench.classPath(
-                                site.product == SQLDialect.MYSQL ? "mysql-connector" : "mariadb-java", library),
-                        MysqlPeer.class.getName(),
-                        mode.name(),
-                        pool.getJdbcUrl(),
-                        String.valueOf(sink.port()))
+        classPath =
+                LibraryBench.classPath(site.product == SQLDialect.MYSQL ? "mysql-connector" : "mariadb-java", library);
+        process = start(MysqlPeer.class, mode.name(), pool.getJdbcUrl(), String.valueOf(sink.port()));
+    }
+
+    private Process start(Class<?> main, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(
+                List.of(System.getProperty("java.home") + "/bin/java", "-cp", classPath, main.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
     }
@@ -66,7 +68,9 @@ final class MysqlSender implements AutoCloseable {
     double send(int emails) throws IOException, InterruptedException, SQLException {
         double rate;
         if (mode.isLibrary()) {
-            ask(MysqlPeer.ENQUEUE + emails);
+            int status = start(MysqlBacklog.class, pool.getJdbcUrl(), String.valueOf(emails))
+                    .waitFor();
+            BenchRun.check(status == 0, mode.label + " could not enqueue");
             rate = drain(emails, "bookpost_email", "lane in ('URGENT', 'SENDING')");
         } else {
             addTasks(emails);
@@ -101,14 +105,9 @@ final class MysqlSender implements AutoCloseable {
             TimeUnit.MILLISECONDS.sleep(1);
         }
         double rate = emails * 1e9 / (System.nanoTime() - sink.firstAcceptedAt());
-        ask("stop");
+        process.outputWriter(UTF_8).append("stop\n").flush();
+        BenchRun.check(MysqlPeer.STOPPED.equals(process.inputReader(UTF_8).readLine()), mode.label + " did not stop");
         return rate;
-    }
-
-    private void ask(String command) throws IOException {
-        process.outputWriter(UTF_8).append(command).append('\n').flush();
-        BenchRun.check(
-                MysqlPeer.DONE.equals(process.inputReader(UTF_8).readLine()), mode.label + " did not " + command);
     }
 
     @Override
