@@ -2,7 +2,7 @@ package dev.bookpost.outbox;
 
 import static dev.bookpost.outbox.EmailLimits.require;
 
-import dev.bookpost.db.internal.PostgresScript;
+import dev.bookpost.db.outbox.internal.PostgresScript;
 import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.db.schema.internal.DatabaseKind;

@@ -2,16 +2,19 @@ package dev.bookpost.tests.compatibility;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -63,6 +66,28 @@ class PackagedContentsTest {
                         "META-INF/Schubfach-LICENSE");
         assertThat(read(outbox, "META-INF/NOTICE")).contains("Reactive Relational", "Jackson JSON processor");
         assertThat(read(outbox, "META-INF/Flyway-jOOQ-LICENSE")).contains("Red Gate", "jooq.org");
+    }
+
+    /** The shaded jar takes only some packages of our modules, and most tests run with all of them. */
+    @Test
+    void every_class_of_ours_that_a_jar_uses_is_in_it_or_in_its_dependencies() throws IOException {
+        Set<String> packaged = new HashSet<>();
+        for (String module : List.of("outbox", "spring-boot-starter", "testkit")) {
+            try (JarFile jar = new JarFile(PackagedJars.of(module).toFile())) {
+                jar.stream().forEach(entry -> packaged.add(entry.getName()));
+                Set<String> used = new ClassFileImporter()
+                        .withImportOption(location -> !location.contains("/shaded/")).importJar(jar).stream()
+                                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                                .map(use -> use.getTargetClass().getName().replace('.', '/') + ".class")
+                                .filter(file -> file.startsWith("dev/bookpost/"))
+                                .collect(toSet());
+                assertThat(used).as(module).isNotEmpty();
+                assertThat(used)
+                        .as(module)
+                        .filteredOn(file -> !packaged.contains(file))
+                        .isEmpty();
+            }
+        }
     }
 
     @Test

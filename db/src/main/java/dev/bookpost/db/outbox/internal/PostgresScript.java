@@ -1,4 +1,4 @@
-package dev.bookpost.db.internal;
+package dev.bookpost.db.outbox.internal;
 
 import dev.bookpost.db.schema.MaintenanceTransaction;
 import dev.bookpost.db.schema.Migrator;
