@@ -37,7 +37,10 @@ final class OptionChecks {
     static String secretKey(String key) {
         EmailLimits.require(
                 key.length() >= MIN_KEY_LENGTH,
-                "The secret key must have at least 32 characters. Generate one with: openssl rand -hex 32");
+                // Someone who has only forgotten the variable must not generate another key.
+                key.startsWith("${")
+                        ? "The secret key is an unresolved ${...} placeholder. Set that variable to your key of at least 32 characters"
+                        : "The secret key must have at least 32 characters. Generate one with: openssl rand -hex 32");
         return key;
     }
 

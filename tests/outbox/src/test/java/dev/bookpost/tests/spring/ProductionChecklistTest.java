@@ -72,7 +72,9 @@ class ProductionChecklistTest extends SpringHost {
 
     @Test
     void it_does_not_start_without_the_key() {
-        assertThatThrownBy(() -> start(block(0).toArray(String[]::new))).hasStackTraceContaining("32 characters");
+        assertThatThrownBy(() -> start(block(0).toArray(String[]::new)))
+                .hasStackTraceContaining("32 characters")
+                .hasStackTraceContaining("unresolved ${...} placeholder");
     }
 
     @Test
