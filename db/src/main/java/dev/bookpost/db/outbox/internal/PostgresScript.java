@@ -27,7 +27,7 @@ public final class PostgresScript {
     private static final String BEGINNING = """
             select pg_advisory_xact_lock(hashtext('dev.bookpost.migrations'));
             select set_config('bookpost.search_path', current_setting('search_path'), false),
-                                      set_config('bookpost.lock_timeout', current_setting('lock_timeout'), false),
+                   set_config('bookpost.lock_timeout', current_setting('lock_timeout'), false),
                    set_config('bookpost.read_only', current_setting('default_transaction_read_only'), false),
                    set_config('bookpost.in_transaction', 'true', true);
             select set_config('default_transaction_read_only', 'on', false) where current_setting('bookpost.in_transaction') <> 'true';
