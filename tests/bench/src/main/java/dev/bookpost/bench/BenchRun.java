@@ -1,14 +1,22 @@
 package dev.bookpost.bench;
 
 import dev.bookpost.db.LocalPostgres;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /** What the scenarios of one run share: the database server, the size of the run and the output format. */
 @NullMarked
 record BenchRun(LocalPostgres server, boolean quick) {
+
+    /** Takes one measurement of one side of a comparison. */
+    interface Measure<S, R> {
+        R take(S side) throws IOException, ExecutionException, InterruptedException;
+    }
 
     /** Returns a tenth of the size in a quick run. */
     int size(int full) {
@@ -17,6 +25,29 @@ record BenchRun(LocalPostgres server, boolean quick) {
 
     int rounds() {
         return quick ? 1 : 3;
+    }
+
+    /**
+     * Measures every side in each round, in an order that reverses from round to round. A quick run has one round
+     * after the warm-up.
+     *
+     * @return a list of results for each side, without those of the warm-up
+     */
+    <S, R> List<List<R>> inTurns(List<S> sides, int warmUpRounds, int rounds, Measure<S, R> measure)
+            throws IOException, ExecutionException, InterruptedException {
+        List<List<R>> results = new ArrayList<>();
+        sides.forEach(side -> results.add(new ArrayList<>()));
+        for (int round = 1 - warmUpRounds; round <= (quick ? 1 : rounds); round++) {
+            progress(round < 1 ? "warming up" : "round " + round);
+            for (int turn = 0; turn < sides.size(); turn++) {
+                int side = round % 2 == 0 ? sides.size() - 1 - turn : turn;
+                R result = measure.take(sides.get(side));
+                if (round >= 1) {
+                    results.get(side).add(result);
+                }
+            }
+        }
+        return results;
     }
 
     void progress(String step) {

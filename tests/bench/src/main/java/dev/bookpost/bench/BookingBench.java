@@ -39,7 +39,6 @@ final class BookingBench {
     private final Instant firstHour;
     private final List<UUID> rooms;
     private final AtomicInteger bookings = new AtomicInteger();
-    private final List<Round> rounds = new ArrayList<>();
 
     private BookingBench(BenchRun run, Installation site) throws IOException {
         this.site = site;
@@ -62,22 +61,18 @@ final class BookingBench {
         }
     }
 
-    /** Compares the service with another release's. Which of them goes first changes in every round. */
+    /** Compares the service with another release's. */
     private static void rushInTurns(BenchRun run, String baselineClassPath)
             throws IOException, ExecutionException, InterruptedException {
         try (Installation site = new Installation(run);
                 Installation baseline = new Installation(run, baselineClassPath)) {
             List<BookingBench> both = List.of(new BookingBench(run, site), new BookingBench(run, baseline));
-            for (int round = 1 - WARM_UP_ROUNDS; round <= (run.quick() ? 1 : PAIRED_ROUNDS); round++) {
-                for (BookingBench bench : round % 2 == 0 ? both : both.reversed()) {
-                    bench.runRound(run, round);
-                }
-            }
-            both.getFirst().report(run);
+            List<List<Round>> rounds = run.inTurns(both, WARM_UP_ROUNDS, PAIRED_ROUNDS, BookingBench::runRound);
+            report(run, rounds.getFirst());
             BiConsumer<String, Function<Round, Double>> compare = (what, rate) -> run.reportRatio(
                     "Rate of " + what + " / the baseline's",
-                    both.getFirst().values(rate),
-                    both.getLast().values(rate));
+                    values(rounds.getFirst(), rate),
+                    values(rounds.getLast(), rate));
             compare.accept("reads", Round::reads);
             compare.accept("accepted bookings", Round::accepted);
             compare.accept("refused bookings", Round::refusals);
@@ -86,37 +81,40 @@ final class BookingBench {
 
     private static void rushAlone(BenchRun run) throws IOException, ExecutionException, InterruptedException {
         try (Installation site = new Installation(run)) {
-            BookingBench bench = new BookingBench(run, site);
-            for (int round = 1 - WARM_UP_ROUNDS; round <= run.rounds(); round++) {
-                bench.runRound(run, round);
-            }
-            bench.report(run);
+            List<BookingBench> alone = List.of(new BookingBench(run, site));
+            report(
+                    run,
+                    run.inTurns(alone, WARM_UP_ROUNDS, run.rounds(), BookingBench::runRound)
+                            .getFirst());
         }
     }
 
-    private void report(BenchRun run) {
-        run.report("Signed-in reads per second", values(Round::reads));
-        run.report("Accepted bookings per second", values(Round::accepted));
-        run.report("Refused bookings for a full class, per second", values(Round::refusals));
-        run.reportRatio("Rate of refused bookings / rate of reads", values(Round::refusals), values(Round::reads));
+    private static void report(BenchRun run, List<Round> rounds) {
+        run.report("Signed-in reads per second", values(rounds, Round::reads));
+        run.report("Accepted bookings per second", values(rounds, Round::accepted));
+        run.report("Refused bookings for a full class, per second", values(rounds, Round::refusals));
+        run.reportRatio(
+                "Rate of refused bookings / rate of reads",
+                values(rounds, Round::refusals),
+                values(rounds, Round::reads));
         run.reportRatio(
                 "Time to book another room: during the rush / when idle",
-                values(Round::busyMillis),
-                values(Round::idleMillis));
+                values(rounds, Round::busyMillis),
+                values(rounds, Round::idleMillis));
         run.reportRatio(
                 "Rate of accepted bookings across 31 rooms / rate of reads",
-                values(Round::accepted),
-                values(Round::reads));
+                values(rounds, Round::accepted),
+                values(rounds, Round::reads));
     }
 
-    private List<Double> values(Function<Round, Double> measure) {
-        return rounds.stream().skip(WARM_UP_ROUNDS).map(measure).toList();
+    private static List<Double> values(List<Round> rounds, Function<Round, Double> measure) {
+        return rounds.stream().map(measure).toList();
     }
 
-    private void runRound(BenchRun run, int round) throws ExecutionException, InterruptedException {
-        run.progress(round > 0 ? "round " + round : "warm-up round " + (round + WARM_UP_ROUNDS));
-        rounds.add(measure());
+    private Round runRound() throws ExecutionException, InterruptedException {
+        Round round = measure();
         awaitEmails();
+        return round;
     }
 
     /** One round's emails would slow down the next round. */
@@ -154,8 +152,8 @@ final class BookingBench {
                 bench.awaitEmails();
                 benches.add(bench);
             }
-            List<List<Overload>> results =
-                    sides.inTurns(side -> benches.get(side).measureOverload());
+            List<List<Overload>> results = sides.inTurns(
+                    site -> benches.get(sides.sites().indexOf(site)).measureOverload());
             sides.report(
                     "Accepted bookings per second",
                     results,

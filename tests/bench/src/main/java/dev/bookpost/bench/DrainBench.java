@@ -8,11 +8,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -89,18 +91,18 @@ final class DrainBench {
 
     static void scale(BenchRun run) throws IOException, ExecutionException, InterruptedException {
         Path folder = Files.createTempDirectory("bookpost-bench");
-        List<KafkaServer> brokers = new ArrayList<>();
+        Map<Installation, KafkaServer> brokers = new HashMap<>();
         try (Sides sides = Sides.open(run)) {
-            compareOneAndFour(sides, "dispatchers", side -> new String[] {"--roles=dispatcher"});
-            IntFunction<String> broker =
-                    side -> "--kafka-bootstrap=" + brokers.get(side).address();
-            for (int side = 0; side < sides.sites().size(); side++) {
-                brokers.add(KafkaServer.start(Files.createDirectory(folder.resolve("side" + side))));
-                sides.sites().get(side).serve("--roles=publisher", broker.apply(side));
+            compareOneAndFour(sides, "dispatchers", site -> new String[] {"--roles=dispatcher"});
+            Function<Installation, String> broker = site -> "--kafka-bootstrap="
+                    + Objects.requireNonNull(brokers.get(site)).address();
+            for (Installation site : sides.sites()) {
+                brokers.put(site, KafkaServer.start(Files.createTempDirectory(folder, "broker")));
+                site.serve("--roles=publisher", broker.apply(site));
             }
-            compareOneAndFour(sides, "Kafka consumers", side -> new String[] {"--roles=consumer", broker.apply(side)});
+            compareOneAndFour(sides, "Kafka consumers", site -> new String[] {"--roles=consumer", broker.apply(site)});
         } finally {
-            for (KafkaServer broker : brokers) {
+            for (KafkaServer broker : brokers.values()) {
                 broker.close();
             }
         }
@@ -112,23 +114,21 @@ final class DrainBench {
     }
 
     /** One process only waits for the mail server, so it needs a single round. */
-    private static void compareOneAndFour(Sides sides, String name, IntFunction<String[]> options)
+    private static void compareOneAndFour(Sides sides, String name, Function<Installation, String[]> options)
             throws IOException, ExecutionException, InterruptedException {
         BenchRun run = sides.run();
         List<List<Double>> one = new ArrayList<>();
-        for (int side = 0; side < sides.sites().size(); side++) {
-            Installation site = sides.sites().get(side);
+        for (Installation site : sides.sites()) {
             run.progress(name + ": one, then warming up four");
-            site.serve(options.apply(side));
+            site.serve(options.apply(site));
             warmUpThenSlowDown(site, run.size(3_000));
             one.add(List.of(sendBacklog(site, run.size(1_500))));
             for (int i = 1; i < 4; i++) {
-                site.serve(options.apply(side));
+                site.serve(options.apply(site));
             }
             warmUpThenSlowDown(site, run.size(12_000));
         }
-        List<List<Double>> four =
-                sides.inTurns(side -> sendBacklog(sides.sites().get(side), run.size(6_000)));
+        List<List<Double>> four = sides.inTurns(site -> sendBacklog(site, run.size(6_000)));
         for (Installation site : sides.sites()) {
             site.stopProcesses();
             BenchRun.check(site.sink.surplus() == 0, "Some emails were sent twice");

@@ -88,7 +88,7 @@ final class EventsBench {
             if (sides.hasBaseline()) {
                 sides.report(
                         "Events per second to the webhook, from short backlogs",
-                        sides.inTurns(side -> postBacklog(sides.sites().get(side), run.size(5_000), received)),
+                        sides.inTurns(site -> postBacklog(site, run.size(5_000), received)),
                         Function.identity());
             }
         } finally {

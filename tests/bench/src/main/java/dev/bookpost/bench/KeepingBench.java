@@ -2,8 +2,8 @@ package dev.bookpost.bench;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,7 +23,7 @@ final class KeepingBench {
     private KeepingBench() {}
 
     /** The other side is the baseline release or, without one, this code with keeping off. */
-    static void run(BenchRun run) throws IOException, InterruptedException {
+    static void run(BenchRun run) throws IOException, ExecutionException, InterruptedException {
         Path jar = Path.of(
                 System.getProperty("bench.baseline", LibraryBench.library().toString()));
         try (Installation site = new Installation(run);
@@ -47,20 +47,14 @@ final class KeepingBench {
     }
 
     private static void compare(BenchRun run, String host, Installation site, Sender keeping, Sender baseline)
-            throws IOException, InterruptedException {
-        List<Double> ratios = new ArrayList<>();
-        for (int round = 1 - WARM_UP_ROUNDS; round <= (run.quick() ? 1 : ROUNDS); round++) {
-            run.progress(host + (round < 1 ? ": warming up" : ": round " + round));
-            boolean keepsFirst = round % 2 == 0;
-            double first = (keepsFirst ? keeping : baseline).send(run.size(EMAILS));
-            double second = (keepsFirst ? baseline : keeping).send(run.size(EMAILS));
-            ratios.add(keepsFirst ? first / second : second / first);
-        }
+            throws IOException, ExecutionException, InterruptedException {
+        int emails = run.size(EMAILS);
+        run.progress(host);
+        List<List<Double>> rates =
+                run.inTurns(List.of(keeping, baseline), WARM_UP_ROUNDS, ROUNDS, sender -> sender.send(emails));
         int kept = site.sql.fetchCount(DSL.table("email_kept"), DSL.condition("payload is not null"));
-        BenchRun.check(kept == ratios.size() * run.size(EMAILS), "Some emails were not kept");
-        run.report(
-                "Rate of the " + host + " with keeping / the baseline's",
-                ratios.subList(WARM_UP_ROUNDS, ratios.size()));
+        BenchRun.check(kept == (WARM_UP_ROUNDS + rates.getFirst().size()) * emails, "Some emails were not kept");
+        run.reportRatio("Rate of the " + host + " with keeping / the baseline's", rates.getFirst(), rates.getLast());
         double bytes = site.sql
                 .fetchSingle("select pg_total_relation_size('email_kept')")
                 .get(0, double.class);

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
 final class LibraryBench {
 
     private static final int EMAILS = 10_000;
+    private static final int WARM_UP_ROUNDS = 2;
     private static final int ROUNDS = 5;
     private static final String FAST_LOOKUP =
             "-Djakarta.mail.util.StreamProvider=org.eclipse.angus.mail.util.MailStreamProvider";
@@ -28,7 +29,7 @@ final class LibraryBench {
 
     private LibraryBench() {}
 
-    static void run(BenchRun run) throws IOException, InterruptedException {
+    static void run(BenchRun run) throws IOException, ExecutionException, InterruptedException {
         try (Installation site = new Installation(run)) {
             compare(run, site, "no JVM options", List.of());
             compare(run, site, "StreamProvider set on both", List.of(FAST_LOOKUP));
@@ -39,22 +40,19 @@ final class LibraryBench {
         }
     }
 
-    /** Which library goes first changes in every round. */
-    private static void compareWithRelease(BenchRun run, Path jar) throws IOException, InterruptedException {
+    private static void compareWithRelease(BenchRun run, Path jar)
+            throws IOException, ExecutionException, InterruptedException {
         try (Installation site = new Installation(run);
                 Installation otherSite = new Installation(run);
                 LibraryPeers current = new LibraryPeers(site, site.sink.port(), List.of());
                 LibraryPeers baseline = new LibraryPeers(otherSite, otherSite.sink.port(), List.of(), jar)) {
-            List<LibraryPeers> turns = new ArrayList<>(List.of(current, baseline));
-            List<Double> ratios = new ArrayList<>();
-            for (int round = -1; round <= (run.quick() ? 1 : ROUNDS); round++) {
-                run.progress(round < 1 ? "baseline: warming up" : "baseline: round " + round);
-                double first = turns.getFirst().sendWithLibrary(run.size(EMAILS));
-                double second = turns.getLast().sendWithLibrary(run.size(EMAILS));
-                ratios.add(turns.getFirst().equals(current) ? first / second : second / first);
-                Collections.reverse(turns);
-            }
-            run.report("Our rate / the baseline's, no JVM options", ratios.subList(2, ratios.size()));
+            run.progress("baseline");
+            List<List<Double>> rates = run.inTurns(
+                    List.of(current, baseline),
+                    WARM_UP_ROUNDS,
+                    ROUNDS,
+                    peers -> peers.sendWithLibrary(run.size(EMAILS)));
+            run.reportRatio("Our rate / the baseline's, no JVM options", rates.getFirst(), rates.getLast());
         }
     }
 
@@ -64,16 +62,16 @@ final class LibraryBench {
         try (LibraryPeers peers = new LibraryPeers(site, site.sink.port(), options)) {
             List<Double> ours = new ArrayList<>();
             List<Double> theirs = new ArrayList<>();
-            for (int round = -1; round <= (run.quick() ? 1 : ROUNDS); round++) {
+            for (int round = 1 - WARM_UP_ROUNDS; round <= (run.quick() ? 1 : ROUNDS); round++) {
                 run.progress(name + (round < 1 ? ": warming up" : ": round " + round));
                 ours.add(peers.sendWithLibrary(emails));
                 theirs.add(peers.sendWithScheduler(emails));
             }
-            run.report("Emails per second, " + name, ours.subList(2, ours.size()));
+            run.report("Emails per second, " + name, ours.subList(WARM_UP_ROUNDS, ours.size()));
             run.reportRatio(
                     "Our rate / rate of db-scheduler, " + name,
-                    ours.subList(2, ours.size()),
-                    theirs.subList(2, theirs.size()));
+                    ours.subList(WARM_UP_ROUNDS, ours.size()),
+                    theirs.subList(WARM_UP_ROUNDS, theirs.size()));
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -34,7 +35,8 @@ final class MysqlBench {
 
     private MysqlBench() {}
 
-    static void run(BenchRun run, SQLDialect product) throws IOException, InterruptedException, SQLException {
+    static void run(BenchRun run, SQLDialect product)
+            throws IOException, ExecutionException, InterruptedException, SQLException {
         try (MysqlInstallation site = new MysqlInstallation(product)) {
             String version = site.awaitVersion();
             BenchRun.check(
@@ -47,7 +49,7 @@ final class MysqlBench {
     }
 
     private static void send(BenchRun run, MysqlInstallation site)
-            throws IOException, InterruptedException, SQLException {
+            throws IOException, ExecutionException, InterruptedException {
         String baseline = System.getProperty("bench.baseline");
         Sink sink = new Sink();
         List<MysqlSender> senders = new ArrayList<>();
@@ -65,11 +67,9 @@ final class MysqlBench {
             for (MysqlSender sender : senders) {
                 sender.send(run.size(WARM_UP));
             }
-            for (int round = 1; round <= (run.quick() ? 1 : ROUNDS); round++) {
-                run.progress("round " + round);
-                for (MysqlSender sender : round % 2 == 1 ? senders : senders.reversed()) {
-                    sender.rates.add(sender.send(run.size(EMAILS)));
-                }
+            List<List<Double>> rates = run.inTurns(senders, 0, ROUNDS, sender -> sender.send(run.size(EMAILS)));
+            for (int i = 0; i < senders.size(); i++) {
+                senders.get(i).rates.addAll(rates.get(i));
             }
         } finally {
             senders.forEach(MysqlSender::close);

@@ -33,7 +33,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class MysqlPeer {
 
-    /** What takes the emails from the database.  */
+    /** What takes the emails from the database. */
     enum Mode {
         LIBRARY("the library"),
         BASELINE("the baseline's library"),

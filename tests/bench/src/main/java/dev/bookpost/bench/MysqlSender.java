@@ -41,6 +41,7 @@ final class MysqlSender implements AutoCloseable {
     private final DSLContext sql;
     private final String classPath;
     private final Process process;
+    private int backlogs;
 
     MysqlSender(MysqlPeer.Mode mode, Path library, MysqlInstallation site, Sink sink) throws IOException {
         this.mode = mode;
@@ -65,7 +66,7 @@ final class MysqlSender implements AutoCloseable {
     }
 
     /** Returns emails per second. */
-    double send(int emails) throws IOException, InterruptedException, SQLException {
+    double send(int emails) throws IOException, InterruptedException {
         double rate;
         if (mode.isLibrary()) {
             int status = start(MysqlBacklog.class, pool.getJdbcUrl(), String.valueOf(emails))
@@ -73,7 +74,7 @@ final class MysqlSender implements AutoCloseable {
             BenchRun.check(status == 0, mode.label + " could not enqueue");
             rate = drain(emails, "bookpost_email", "lane in ('URGENT', 'SENDING')");
         } else {
-            addTasks(emails);
+            sql.connection(connection -> addTasks(connection, emails));
             rate = drain(emails, "scheduled_tasks", "true");
         }
         BenchRun.check(sink.surplus() == 0, mode.label + " sent " + sink.surplus() + " duplicates");
@@ -81,14 +82,14 @@ final class MysqlSender implements AutoCloseable {
     }
 
     /** The keys ascend like the outbox's, because random ones would scatter db-scheduler's reads and writes. */
-    private void addTasks(int emails) throws SQLException {
+    private void addTasks(Connection connection, int emails) throws SQLException {
         byte[] task = Serializer.DEFAULT_JAVA_SERIALIZER.serialize(MessageComposer.write(
                 MysqlPeer.email().validatedCopies().getFirst().content()));
-        try (Connection connection = pool.getConnection();
-                PreparedStatement insert = connection.prepareStatement(ADD_TASK)) {
+        backlogs++;
+        try (PreparedStatement insert = connection.prepareStatement(ADD_TASK)) {
             connection.setAutoCommit(false);
             for (int number = 0; number < emails; number++) {
-                insert.setString(1, "%03d-%06d".formatted(rates.size(), number));
+                insert.setString(1, "%03d-%06d".formatted(backlogs, number));
                 insert.setBytes(2, task);
                 insert.executeUpdate();
             }

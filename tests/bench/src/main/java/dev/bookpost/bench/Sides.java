@@ -13,11 +13,6 @@ record Sides(BenchRun run, List<Installation> sites) implements AutoCloseable {
 
     private static final int PAIRED_ROUNDS = 5;
 
-    /** Takes one measurement. Side 0 is the current code. */
-    interface Measure<R> {
-        R take(int side) throws IOException, ExecutionException, InterruptedException;
-    }
-
     static Sides open(BenchRun run) throws IOException {
         List<Installation> sites = new ArrayList<>(List.of(new Installation(run)));
         String baseline = System.getProperty("bench.baseline.service");
@@ -31,18 +26,10 @@ record Sides(BenchRun run, List<Installation> sites) implements AutoCloseable {
         return sites.size() > 1;
     }
 
-    /** Returns each side's results. The order reverses in every round, and without a baseline there is only one round. */
-    <R> List<List<R>> inTurns(Measure<R> measure) throws IOException, ExecutionException, InterruptedException {
-        List<List<R>> results = new ArrayList<>();
-        sites.forEach(site -> results.add(new ArrayList<>()));
-        for (int round = 1; round <= (hasBaseline() && !run.quick() ? PAIRED_ROUNDS : 1); round++) {
-            run.progress("round " + round);
-            for (int turn = 0; turn < sites.size(); turn++) {
-                int side = round % 2 == 1 ? turn : sites.size() - 1 - turn;
-                results.get(side).add(measure.take(side));
-            }
-        }
-        return results;
+    /** Returns the results of each of {@link #sites}. Without a baseline there is only one round. */
+    <R> List<List<R>> inTurns(BenchRun.Measure<Installation, R> measure)
+            throws IOException, ExecutionException, InterruptedException {
+        return run.inTurns(sites, 0, hasBaseline() ? PAIRED_ROUNDS : 1, measure);
     }
 
     /** Prints the current code's figure and, with a baseline, that release's figure and their ratio. */

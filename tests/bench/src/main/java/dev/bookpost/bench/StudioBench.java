@@ -106,13 +106,12 @@ final class StudioBench {
         studio.addProcess(run.size(Integer.getInteger("bench.warmup.millis", WARM_UP_MILLIS)), modes);
     }
 
-    /** The rows take turns, in an order that reverses in every round. */
-    private static void measure(BenchRun run, List<Row> rows) throws ExecutionException, InterruptedException {
-        for (int round = 1; round <= run.rounds(); round++) {
-            run.progress("round " + round);
-            for (Row row : round % 2 == 0 ? rows.reversed() : rows) {
-                row.results().add(row.studio().measure(row.mode()));
-            }
+    private static void measure(BenchRun run, List<Row> rows)
+            throws IOException, ExecutionException, InterruptedException {
+        List<List<Result>> results =
+                run.inTurns(rows, 0, run.rounds(), row -> row.studio().measure(row.mode()));
+        for (int i = 0; i < rows.size(); i++) {
+            rows.get(i).results().addAll(results.get(i));
         }
         for (Row row : rows) {
             run.report(
