@@ -67,12 +67,12 @@ final class BookingBench {
         try (Installation site = new Installation(run);
                 Installation baseline = new Installation(run, baselineClassPath)) {
             List<BookingBench> both = List.of(new BookingBench(run, site), new BookingBench(run, baseline));
-            List<List<Round>> rounds = run.inTurns(both, WARM_UP_ROUNDS, PAIRED_ROUNDS, BookingBench::runRound);
-            report(run, rounds.getFirst());
+            List<List<Round>> bySide = run.inTurns(both, WARM_UP_ROUNDS, PAIRED_ROUNDS, BookingBench::runRound);
+            report(run, bySide.getFirst());
             BiConsumer<String, Function<Round, Double>> compare = (what, rate) -> run.reportRatio(
                     "Rate of " + what + " / the baseline's",
-                    values(rounds.getFirst(), rate),
-                    values(rounds.getLast(), rate));
+                    values(bySide.getFirst(), rate),
+                    values(bySide.getLast(), rate));
             compare.accept("reads", Round::reads);
             compare.accept("accepted bookings", Round::accepted);
             compare.accept("refused bookings", Round::refusals);

@@ -41,7 +41,7 @@ final class MysqlSender implements AutoCloseable {
     private final DSLContext sql;
     private final String classPath;
     private final Process process;
-    private int backlogs;
+    private int backlogNumber;
 
     MysqlSender(MysqlPeer.Mode mode, Path library, MysqlInstallation site, Sink sink) throws IOException {
         this.mode = mode;
@@ -85,11 +85,11 @@ final class MysqlSender implements AutoCloseable {
     private void addTasks(Connection connection, int emails) throws SQLException {
         byte[] task = Serializer.DEFAULT_JAVA_SERIALIZER.serialize(MessageComposer.write(
                 MysqlPeer.email().validatedCopies().getFirst().content()));
-        backlogs++;
+        backlogNumber++;
         try (PreparedStatement insert = connection.prepareStatement(ADD_TASK)) {
             connection.setAutoCommit(false);
             for (int number = 0; number < emails; number++) {
-                insert.setString(1, "%03d-%06d".formatted(backlogs, number));
+                insert.setString(1, "%03d-%06d".formatted(backlogNumber, number));
                 insert.setBytes(2, task);
                 insert.executeUpdate();
             }
