@@ -72,6 +72,7 @@ class PackagedContentsTest {
     @Test
     void every_class_of_ours_that_a_jar_uses_is_in_it_or_in_its_dependencies() throws IOException {
         Set<String> packaged = new HashSet<>();
+        // Each jar may also use the classes of those before it.
         for (String module : List.of("outbox", "spring-boot-starter", "testkit")) {
             try (JarFile jar = new JarFile(PackagedJars.of(module).toFile())) {
                 jar.stream().forEach(entry -> packaged.add(entry.getName()));
