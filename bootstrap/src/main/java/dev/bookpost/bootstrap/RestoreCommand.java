@@ -36,6 +36,8 @@ final class RestoreCommand extends BackupFileCommand {
                 + SecretKeyFile.in(settings.dataDir));
         System.out.println("  2. Review those emails: bookpost outbox list --state PENDING --uncertain --limit "
                 + Math.max(1, result.uncertainEmails()));
-        System.out.println("  3. Resume sending: bookpost outbox resume");
+        System.out.println("  3. Repeat the booking changes, erasures and discards made after the backup.");
+        System.out.println("     See docs/booking/backup.md#restore");
+        System.out.println("  4. Resume sending: bookpost outbox resume");
     }
 }

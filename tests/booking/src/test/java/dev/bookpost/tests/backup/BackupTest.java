@@ -134,6 +134,13 @@ class BackupTest {
     }
 
     @Test
+    void a_restore_advises_repeating_later_changes_before_resuming() {
+        assertThat(Cli.on(Sql.emptyDatabase().url(), "restore", backup.toString())
+                        .succeeded())
+                .containsSubsequence("made after the backup", "docs/booking/backup.md#restore", "outbox resume");
+    }
+
+    @Test
     void the_file_is_private_and_never_overwritten() throws IOException {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)))
                 .isEqualTo("rw-------");
