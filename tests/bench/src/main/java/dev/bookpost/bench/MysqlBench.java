@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class MysqlBench {
 
-    private static final int WARM_UP = 15_000;
+    private static final int WARM_UP_EMAILS = 15_000;
     private static final int EMAILS = 5_000;
     private static final int ROUNDS = 5;
     private static final int BATCH = DispatcherSettings.DEFAULT.batch();
@@ -65,7 +65,7 @@ final class MysqlBench {
             }
             run.progress("warming up");
             for (MysqlSender sender : senders) {
-                sender.send(run.size(WARM_UP));
+                sender.send(run.size(WARM_UP_EMAILS));
             }
             List<List<Double>> rates = run.inTurns(senders, 0, ROUNDS, sender -> sender.send(run.size(EMAILS)));
             for (int i = 0; i < senders.size(); i++) {
