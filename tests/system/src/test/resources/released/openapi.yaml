@@ -12,6 +12,19 @@ info:
     The response header `Bookpost-Ignored-Parameters` names the query parameters that were not used. A write is refused
     with 400 if it would have to ignore a true `dryRun`, or one of a bulk action's `x-filters`. Error messages follow
     `Accept-Language`, in English or Korean.
+
+    A request over one of these limits gets 429. Each process counts for itself.
+
+    | What | Limit |
+    |---|---|
+    | Requests from one IP address | 1,000 in ten seconds |
+    | Sign-ups from one IP address | 100 an hour. Members whom staff add do not count |
+    | Wrong passwords from one IP address | 100 in 15 minutes, and 10 for one account |
+    | One member's requests to book, move or wait, also with `memberAsked` | 120 an hour |
+    | Emails that requests can cause to one mailbox: account links, a token's invitations outside an import, and a member's bookings and moves while her address is unconfirmed | 5 an hour |
+
+    The invitation from a token's `POST /api/members` counts toward the mailbox's limit, but is never refused. A studio can
+    have 100 API tokens.
 servers:
   - { url: ., description: The server that serves this file }
 security:
@@ -632,7 +645,8 @@ paths:
       tags: [Running a studio]
       summary: Import members (operators, front desk)
       description: All or nothing, up to 50,000 rows and 10 MB. Errors name the line and column. A file with visits is
-        refused if an unknown column could be their expiry date.
+        refused if an unknown column could be their expiry date, and one with an ambiguous date unless you pass `dateOrder`.
+        Doubtful passes are reported as warnings, and `skippedColumns` names every column that was not imported.
       parameters:
         - { name: dateOrder, in: query, description: For dates such as 03/04/2027, schema: { type: string, enum: [DAY_FIRST, MONTH_FIRST, YEAR_FIRST] } }
         - { name: dryRun, in: query, schema: { type: boolean } }
@@ -1093,7 +1107,7 @@ webhooks:
         - { name: webhook-signature, in: header, required: true, schema: { type: string } }
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
       responses:
-        '200': { description: Any 2xx status within 15 seconds accepts the event. Anything else is retried. `Retry-After` is obeyed for up to five minutes. }
+        '200': { description: 'Any 2xx status within 15 seconds accepts the event. Anything else, including a redirect, is retried after a second, doubling to five minutes. A longer `Retry-After` is obeyed up to the same limit.' }
 
 components:
   securitySchemes:
@@ -1200,7 +1214,10 @@ components:
     Time: { type: string, format: date-time }
     Email: { type: string, examples: [minji@mail.example] }
     NewPassword: { type: string, minLength: 10, maxLength: 128 }
-    Locale: { type: string, enum: [en, ko] }
+    Locale:
+      type: string
+      enum: [en, ko]
+      description: A region, as in `ko-KR`, is accepted and dropped. A member whom staff add without a language gets the caller's.
     TimeZone: { type: string, examples: [Asia/Seoul] }
     Text: { type: object, properties: { en: { type: string }, ko: { type: string } } }
     SignUp:
@@ -1249,7 +1266,7 @@ components:
       type: boolean
       writeOnly: true
       description: If false, a booking or move that overlaps another of the member's bookings is refused with `already-booked`.
-        A repeat with the same `Idempotency-Key` still gets its booking. Defaults to true.
+        One that is called off does not count. A repeat with the same `Idempotency-Key` still gets its booking. Defaults to true.
     Acceptance: { type: object, properties: { memberAsked: { $ref: '#/components/schemas/MemberAsked' } } }
     CalledOff:
       type: object
@@ -1422,7 +1439,10 @@ components:
         statusFixedAt: { $ref: '#/components/schemas/Time', readOnly: true, description: When the status or time last changed }
         createdAt: { $ref: '#/components/schemas/Time', readOnly: true }
         seriesId: { $ref: '#/components/schemas/Id', readOnly: true }
-        passId: { $ref: '#/components/schemas/Id', readOnly: true }
+        passId:
+          $ref: '#/components/schemas/Id'
+          description: The pass that pays. In a request, a pass that is not the member's, or that is needed and cannot pay, is refused
+            with `pass-required`. The answer has none if the resource needs none, and another if her late cancellation of that seat pays.
         offered: { type: boolean, readOnly: true }
         attendance: { type: string, enum: [PRESENT, NO_SHOW], readOnly: true }
         movedLate: { type: boolean, readOnly: true }
