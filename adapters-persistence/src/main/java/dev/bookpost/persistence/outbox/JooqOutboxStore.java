@@ -22,7 +22,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
-import dev.bookpost.domain.outbox.internal.storage.EmailCopies;
+import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
 import dev.bookpost.domain.outbox.internal.storage.VersionedContents;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
@@ -175,17 +175,17 @@ public final class JooqOutboxStore implements OperatorStore {
 
     @Override
     public UUID addCopies(Connection connection, List<EncodedEmail> copies) throws SQLException {
-        return addReturningFirstId(connection, new EmailCopies(copies, null));
+        return addReturningFirstId(connection, new SiblingEmails(copies, null));
     }
 
     @Override
     public UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
-        return addReturningFirstId(connection, new EmailCopies(copies, subject));
+        return addReturningFirstId(connection, new SiblingEmails(copies, subject));
     }
 
     @Internal
     @Override
-    public AddedEmail addReturningCode(Connection connection, EmailCopies copies, @Nullable UUID sharedId)
+    public AddedEmail addReturningCode(Connection connection, SiblingEmails copies, @Nullable UUID sharedId)
             throws SQLException {
         EncodedEmail email = copies.emails().getFirst();
         AddedEmail first = encoding.write(connection, () -> inserts.insertReturningCode(connection, email, sharedId));
@@ -193,13 +193,13 @@ public final class JooqOutboxStore implements OperatorStore {
         return first;
     }
 
-    private UUID addReturningFirstId(Connection connection, EmailCopies copies) throws SQLException {
+    private UUID addReturningFirstId(Connection connection, SiblingEmails copies) throws SQLException {
         UUID first = add(connection, copies.emails().getFirst());
         addOthersAndSubject(connection, copies, first);
         return first;
     }
 
-    private void addOthersAndSubject(Connection connection, EmailCopies copies, UUID firstId) throws SQLException {
+    private void addOthersAndSubject(Connection connection, SiblingEmails copies, UUID firstId) throws SQLException {
         List<EncodedEmail> emails = copies.emails();
         List<UUID> ids = new ArrayList<>(List.of(firstId));
         if (emails.size() > 1 && !inserts.wasDuplicate(connection, emails.getFirst())) {

@@ -33,11 +33,11 @@ final class CombinedRecipients {
     private boolean hasReachedLimit;
 
     /** @throws IllegalArgumentException if an address is damaged */
-    CombinedRecipients(List<Mail> copies) throws IOException {
-        for (Mail copy : copies) {
-            EmailAddress address = new EmailAddress(copy.recipient());
+    CombinedRecipients(List<Mail> siblings) throws IOException {
+        for (Mail sibling : siblings) {
+            EmailAddress address = new EmailAddress(sibling.recipient());
             addresses.add(address);
-            spellings.add(Payloads.envelopeOf(copy).spellingOf(address.value()));
+            spellings.add(Payloads.envelopeOf(sibling).spellingOf(address.value()));
         }
     }
 

@@ -22,16 +22,16 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Sends the copies of a message in one SMTP transaction. A copy that the transaction cannot decide is not started, and is
+ * Sends the siblings of a message in one SMTP transaction. A sibling that the transaction cannot decide is not started, and is
  * sent alone next time.
  *
- * <p>Every recipient sees the message's tracking code, so it is none of the copies' own. It is stored as their id at the
+ * <p>Every recipient sees the message's tracking code, so it is none of the siblings' own. It is stored as their id at the
  * provider, by which a bounce finds them.
  *
- * <p>A copy is also sent alone if it belongs to a group, has a different envelope sender from the others, is
+ * <p>A sibling is also sent alone if it belongs to a group, has a different envelope sender from the others, is
  * {@code uncertain}, or has already had a counted attempt.
  *
- * <p>A lost final reply makes every accepted copy uncertain. A crash does that to all claimed copies, which can be several
+ * <p>A lost final reply makes every accepted sibling uncertain. A crash does that to all claimed siblings, which can be several
  * hundred.
  */
 @NullMarked
@@ -48,7 +48,7 @@ final class CombinedSends {
     private final SmtpConnectionPool connections;
     private final RecentIds mustGoAlone = new RecentIds();
 
-    /** Ensures progress. Separated copies go to the end of the queue, and in a long one they are forgotten by their turn. */
+    /** Ensures progress. Separated siblings go to the end of the queue, and in a long one they are forgotten by their turn. */
     private volatile boolean awaitsSingleSend;
 
     CombinedSends(MessagePipeline messages, SmtpConnectionPool connections) {
@@ -57,7 +57,7 @@ final class CombinedSends {
     }
 
     /**
-     * Returns the code for the Message-ID of all copies of this email's message. It is stored with each copy, so a retry has
+     * Returns the code for the Message-ID of all siblings of this email's message. It is stored with each sibling, so a retry has
      * the same Message-ID whether or not it is combined, and even after a crash.
      */
     static Optional<TrackingCode> sharedCodeOf(Mail mail) {
@@ -68,7 +68,7 @@ final class CombinedSends {
         }
     }
 
-    /** Adds the shared code to the receipt of a copy that was sent alone, for bounces that quote only the Message-ID. */
+    /** Adds the shared code to the receipt of a sibling that was sent alone, for bounces that quote only the Message-ID. */
     static SendReceipt withSharedCode(SendReceipt receipt, Mail mail) {
         return sharedCodeOf(mail)
                 .filter(code -> receipt.outcome() instanceof Delivered)
@@ -86,25 +86,25 @@ final class CombinedSends {
     }
 
     List<SendReceipt> send(List<SendRequest> requests) {
-        List<Mail> copies = requests.stream().map(SendRequest::mail).toList();
+        List<Mail> siblings = requests.stream().map(SendRequest::mail).toList();
         CombinedRecipients recipients;
         try {
-            recipients = new CombinedRecipients(copies);
+            recipients = new CombinedRecipients(siblings);
         } catch (IOException | IllegalArgumentException damaged) {
-            return separate(copies);
+            return separate(siblings);
         }
-        TrackingCode code = sharedCodeOf(copies.getFirst())
-                .orElseGet(() -> new TrackingCode(copies.getFirst().id(), UUID.randomUUID()));
+        TrackingCode code = sharedCodeOf(siblings.getFirst())
+                .orElseGet(() -> new TrackingCode(siblings.getFirst().id(), UUID.randomUUID()));
         Optional<SendOutcome> outcome = messages.run(
-                withCode(copies.getFirst(), code),
+                withCode(siblings.getFirst(), code),
                 message -> {},
                 message -> connections.send(message.toAll(recipients), requests.getFirst()));
         return switch (outcome.orElseGet(NotStarted::new)) {
-            case Delivered delivered -> receipts(copies, recipients, code);
-            case Rejected lost when lost.uncertain() -> receipts(copies, recipients, code);
-            case Unreachable failure -> failFirst(copies, failure);
-            case Rejected refusal when !mayBeDueToRecipient(refusal, recipients) -> failFirst(copies, refusal);
-            default -> separate(copies);
+            case Delivered delivered -> receipts(siblings, recipients, code);
+            case Rejected lost when lost.uncertain() -> receipts(siblings, recipients, code);
+            case Unreachable failure -> failFirst(siblings, failure);
+            case Rejected refusal when !mayBeDueToRecipient(refusal, recipients) -> failFirst(siblings, refusal);
+            default -> separate(siblings);
         };
     }
 
@@ -113,25 +113,25 @@ final class CombinedSends {
         return refusal.atRecipient() || (recipients.hasReachedData() && !OF_ACCOUNT.contains(refusal.cause()));
     }
 
-    /** It is one failure and not many, and the other copies can still share a transaction. */
-    private static List<SendReceipt> failFirst(List<Mail> copies, SendOutcome failure) {
-        List<SendReceipt> receipts = new ArrayList<>(Collections.nCopies(copies.size(), NOT_STARTED));
+    /** It is one failure and not many, and the other siblings can still share a transaction. */
+    private static List<SendReceipt> failFirst(List<Mail> siblings, SendOutcome failure) {
+        List<SendReceipt> receipts = new ArrayList<>(Collections.nCopies(siblings.size(), NOT_STARTED));
         receipts.set(0, new SendReceipt(failure));
         return receipts;
     }
 
-    private List<SendReceipt> separate(List<Mail> copies) {
-        copies.forEach(copy -> mustGoAlone.add(copy.id()));
+    private List<SendReceipt> separate(List<Mail> siblings) {
+        siblings.forEach(sibling -> mustGoAlone.add(sibling.id()));
         awaitsSingleSend = true;
-        return Collections.nCopies(copies.size(), NOT_STARTED);
+        return Collections.nCopies(siblings.size(), NOT_STARTED);
     }
 
-    private List<SendReceipt> receipts(List<Mail> copies, CombinedRecipients recipients, TrackingCode code) {
+    private List<SendReceipt> receipts(List<Mail> siblings, CombinedRecipients recipients, TrackingCode code) {
         List<SendReceipt> receipts = new ArrayList<>();
-        for (int i = 0; i < copies.size(); i++) {
+        for (int i = 0; i < siblings.size(); i++) {
             Optional<SendOutcome> outcome = recipients.outcomeOf(i);
             if (outcome.isEmpty() && !recipients.isBeyondLimit(i)) {
-                mustGoAlone.add(copies.get(i).id());
+                mustGoAlone.add(siblings.get(i).id());
             }
             receipts.add(outcome.map(known -> new SendReceipt(known, code.text(), Duration.ZERO))
                     .orElse(NOT_STARTED));

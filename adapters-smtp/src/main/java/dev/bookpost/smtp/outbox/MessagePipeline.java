@@ -79,7 +79,7 @@ final class MessagePipeline implements AutoCloseable {
     @SuppressWarnings("ThreadLocalUsage") // It is removed after each email.
     private final ThreadLocal<Transfer<?>> current = new ThreadLocal<>();
 
-    /** @param sharesIds whether the copies of a message have one Message-ID; see {@link CombinedSends#sharedCodeOf} */
+    /** @param sharesIds whether the siblings of a message have one Message-ID; see {@link CombinedSends#sharedCodeOf} */
     MessagePipeline(
             Composer composer,
             @Nullable EmailAddress sender,

@@ -6,11 +6,11 @@ import org.jspecify.annotations.NullMarked;
  * How a {@link SmtpMailGateway} saves round trips.
  *
  * @param pipelining whether MAIL, RCPT and DATA are sent together, if the server offers that
- * @param combinedRecipients whether the copies of a message share a transaction. SES, Resend and Postmark never get one
+ * @param combinedRecipients whether the emails of one message share a transaction. SES, Resend and Postmark never get one
  */
 @NullMarked
 public record SmtpFeatures(boolean pipelining, boolean combinedRecipients) {
 
-    /** Pipelines, and sends each recipient a separate copy. */
+    /** Pipelines, and sends to each recipient separately. */
     public static final SmtpFeatures DEFAULT = new SmtpFeatures(true, false);
 }

@@ -32,7 +32,7 @@ class CombinedSendsTest {
                 SmtpMailGateway gateway = gateway(relay)) {
             Mail next = mail("cat@mail.example");
 
-            assertThat(sendCopies(gateway)).allMatch(NotStarted.class::isInstance);
+            assertThat(sendSiblings(gateway)).allMatch(NotStarted.class::isInstance);
             assertThat(gateway.combines(next)).isFalse();
 
             gateway.send(mail("dan@mail.example"));
@@ -51,7 +51,7 @@ class CombinedSendsTest {
             throws IOException {
         try (ScriptedRelay relay = ScriptedRelay.answering(step, reply);
                 SmtpMailGateway gateway = gateway(relay)) {
-            assertThat(sendCopies(gateway)).hasExactlyElementsOfTypes(Rejected.class, NotStarted.class);
+            assertThat(sendSiblings(gateway)).hasExactlyElementsOfTypes(Rejected.class, NotStarted.class);
             assertThat(copies).allMatch(gateway::combines);
         }
     }
@@ -81,7 +81,7 @@ class CombinedSendsTest {
         }
     }
 
-    private List<SendOutcome> sendCopies(SmtpMailGateway gateway) {
+    private List<SendOutcome> sendSiblings(SmtpMailGateway gateway) {
         List<SendRequest> requests =
                 copies.stream().map(copy -> new SendRequest(copy, () -> false)).toList();
         return gateway.submitTogether(requests).stream()

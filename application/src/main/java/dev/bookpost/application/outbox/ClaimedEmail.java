@@ -31,7 +31,7 @@ public final class ClaimedEmail {
     private final ProviderAssignments.Choice choice;
     private final InstantSource databaseClock;
     private final long claimedAt;
-    private final List<ClaimedEmail> copies = new ArrayList<>();
+    private final List<ClaimedEmail> siblings = new ArrayList<>();
     private volatile Lease lease;
     private volatile @Nullable SendReceipt receipt;
     private volatile WaitRepository.@Nullable Wait waitMark;
@@ -59,16 +59,16 @@ public final class ClaimedEmail {
         return mail;
     }
 
-    /** Lets another copy of its message take its place in the queue, and share its send. Call it before it is queued. */
-    void attach(ClaimedEmail copy) {
-        copies.add(copy);
+    /** Lets a sibling take its place in the queue, and share its send. Call it before it is queued. */
+    void attach(ClaimedEmail sibling) {
+        siblings.add(sibling);
     }
 
     /** Returns this email, followed by those that are attached to it. */
-    List<ClaimedEmail> withCopies() {
-        return copies.isEmpty()
+    List<ClaimedEmail> withSiblings() {
+        return siblings.isEmpty()
                 ? List.of(this)
-                : Stream.concat(Stream.of(this), copies.stream()).toList();
+                : Stream.concat(Stream.of(this), siblings.stream()).toList();
     }
 
     /** Returns the current time by the clock that the email's own times come from. */

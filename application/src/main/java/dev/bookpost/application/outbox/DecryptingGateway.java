@@ -63,10 +63,10 @@ public final class DecryptingGateway extends ForwardingGateway {
     }
 
     @Override
-    public List<SendReceipt> submitTogether(List<SendRequest> copies) {
-        return super.submitTogether(copies.stream()
-                .map(copy ->
-                        copy.withContents(cipher.decrypt(copy.mail().contents()).orElseThrow()))
+    public List<SendReceipt> submitTogether(List<SendRequest> siblings) {
+        return super.submitTogether(siblings.stream()
+                .map(sibling -> sibling.withContents(
+                        cipher.decrypt(sibling.mail().contents()).orElseThrow()))
                 .toList());
     }
 

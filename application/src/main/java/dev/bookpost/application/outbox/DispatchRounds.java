@@ -305,10 +305,11 @@ final class DispatchRounds {
         List<ClaimedEmail> claimed = new ArrayList<>(batch.leased());
         try {
             if (lastBatchWasFull && demand.lane().status().pauseCause() == null) { // a probe is a single email
-                claimFurtherCopies(claimed, demand.lane());
+                claimFurtherSiblings(claimed, demand.lane());
             }
         } finally {
-            assignToLanes(claimed).forEach((lane, emails) -> lane.queue().add(Copies.combine(emails, lane.gateway())));
+            assignToLanes(claimed)
+                    .forEach((lane, emails) -> lane.queue().add(Siblings.combine(emails, lane.gateway())));
         }
         if (queue.isEmpty() && !(lastBatchWasEmpty && claim.wasRefusedRecently())) {
             schedule.onProgress(); // there is nothing to send
@@ -321,14 +322,14 @@ final class DispatchRounds {
     }
 
     /**
-     * A slow pace asks for few emails, but the copies of a message take only one turn. So this doubles the claim, up to a
-     * batch, for as long as it ends in copies of the same message.
+     * A slow pace asks for few emails, but the siblings of a message take only one turn. So this doubles the claim, up to a
+     * batch, for as long as it ends in siblings of the same message.
      */
-    private void claimFurtherCopies(List<ClaimedEmail> claimed, ProviderLane lane) {
+    private void claimFurtherSiblings(List<ClaimedEmail> claimed, ProviderLane lane) {
         if (claimed.isEmpty() || claimed.size() >= settings.batch()) {
             return;
         }
-        Optional<String> message = Copies.keyOf(claimed.getLast().mail(), lane.gateway());
+        Optional<String> message = Siblings.keyOf(claimed.getLast().mail(), lane.gateway());
         boolean mayHaveMore = message.isPresent();
         while (mayHaveMore && claimed.size() < settings.batch()) {
             int wanted = Math.min(claimed.size(), settings.batch() - claimed.size());
@@ -336,7 +337,7 @@ final class DispatchRounds {
                     .leased();
             claimed.addAll(more);
             mayHaveMore = more.size() == wanted
-                    && message.equals(Copies.keyOf(more.getLast().mail(), lane.gateway()));
+                    && message.equals(Siblings.keyOf(more.getLast().mail(), lane.gateway()));
         }
     }
 
@@ -371,7 +372,7 @@ final class DispatchRounds {
 
     private void release(List<ClaimedEmail> emails, Duration delay) {
         emails.stream()
-                .flatMap(email -> email.withCopies().stream())
+                .flatMap(email -> email.withSiblings().stream())
                 .forEach(email -> results.add(lanes.of(email).send().release(email, delay)));
     }
 
@@ -419,7 +420,7 @@ final class DispatchRounds {
     private Stream<ClaimedEmail> inFlight() {
         return lanes.all().stream()
                 .flatMap(lane -> lane.queue().inFlight().stream())
-                .flatMap(email -> email.withCopies().stream());
+                .flatMap(email -> email.withSiblings().stream());
     }
 
     /**

@@ -204,7 +204,7 @@ public final class Dispatcher implements AutoCloseable {
             return false;
         }
         try {
-            lane.send().sendWithCopies(email).forEach(rounds::add);
+            lane.send().sendWithSiblings(email).forEach(rounds::add);
         } finally {
             queue.finish(email);
         }

@@ -83,9 +83,9 @@ public final class SendEmailUseCase {
         return mayStart(email) ? judge(transmit(email)) : release(email, Duration.ZERO);
     }
 
-    /** Returns the results of the email and of the copies that are attached to it. Together they take one turn of the pace. */
-    List<SendResult> sendWithCopies(ClaimedEmail first) {
-        List<ClaimedEmail> emails = first.withCopies();
+    /** Returns the results of the email and of the siblings that are attached to it. Together they take one turn of the pace. */
+    List<SendResult> sendWithSiblings(ClaimedEmail first) {
+        List<ClaimedEmail> emails = first.withSiblings();
         if (emails.size() == 1) {
             return List.of(send(first));
         }
@@ -127,7 +127,7 @@ public final class SendEmailUseCase {
         return judge(transmission, true);
     }
 
-    /** The pace counts transactions, so it learns from only one of the copies that have shared one. */
+    /** The pace counts transactions, so it learns from only one of the siblings that have shared one. */
     private SendResult judge(Transmission transmission, boolean setsPace) {
         ClaimedEmail email = transmission.email();
         SendOutcome outcome = transmission.receipt().outcome();

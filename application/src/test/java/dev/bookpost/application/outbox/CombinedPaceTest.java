@@ -53,7 +53,7 @@ class CombinedPaceTest {
             for (int i = 1; i < recipients; i++) {
                 first.attach(ClaimedEmails.create());
             }
-            assertThat(send.sendWithCopies(first)).hasSize(recipients);
+            assertThat(send.sendWithSiblings(first)).hasSize(recipients);
         }
         return send.pacer().rate();
     }

@@ -3,7 +3,7 @@ package dev.bookpost.domain.outbox;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
-import dev.bookpost.domain.outbox.internal.storage.EmailCopies;
+import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -58,7 +58,7 @@ public interface LibraryStore extends OutboxStore {
      * @hidden
      */
     @Internal
-    default AddedEmail addReturningCode(Connection connection, EmailCopies copies, @Nullable UUID sharedId)
+    default AddedEmail addReturningCode(Connection connection, SiblingEmails copies, @Nullable UUID sharedId)
             throws SQLException {
         return new AddedEmail(copies.addTo(this, connection), Optional.empty());
     }

@@ -3,8 +3,8 @@ package dev.bookpost.outbox;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
-import dev.bookpost.domain.outbox.internal.storage.EmailCopies;
 import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
+import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
 import dev.bookpost.smtp.outbox.internal.Subjects;
 import jakarta.mail.internet.MimeMessage;
 import java.sql.Connection;
@@ -16,10 +16,10 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes the copies of a validated email, and stores them in the application's transaction. */
+/** Encodes the siblings of a validated email, and stores them in the application's transaction. */
 @NullMarked
 record EmailWriter(LibraryStore store, EmailEncoder encoder, LibraryWiring wiring, boolean keepsSubjects) {
-    /** Returns the id of the first copy. */
+    /** Returns the id of the first sibling. */
     UUID add(Connection connection, OutgoingEmail email, List<Submission> submissions, Map<String, String> trace)
             throws SQLException {
         List<EncodedEmail> encoded =
@@ -27,14 +27,14 @@ record EmailWriter(LibraryStore store, EmailEncoder encoder, LibraryWiring wirin
         EncodedEmail first = encoded.getFirst();
         boolean keepsSubject =
                 keepsSubjects && !submissions.getFirst().envelope().sensitive();
-        EmailCopies copies = new EmailCopies(encoded, keepsSubject ? subjectOf(first) : null);
+        SiblingEmails siblings = new SiblingEmails(encoded, keepsSubject ? subjectOf(first) : null);
         Optional<MimeMessage> original = email.messageAwaitingId();
         if (original.isEmpty()) {
-            return copies.addTo(store, connection);
+            return siblings.addTo(store, connection);
         }
         MessageIds ids = new MessageIds(wiring.sending());
         AddedEmail added = store.addReturningCode(
-                connection, copies, ids.sharedId(first, submissions.getFirst().envelope()));
+                connection, siblings, ids.sharedId(first, submissions.getFirst().envelope()));
         ids.writeTo(original.get(), first, added);
         return added.id();
     }

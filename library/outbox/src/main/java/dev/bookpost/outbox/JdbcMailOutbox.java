@@ -84,7 +84,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     private final ReceiveEventsUseCase events;
     private final Listeners listeners;
     private final EmailWriter writer;
-    private final ManyCopiesHint manyCopies;
+    private final ManySiblingsHint manySiblings;
     private final Running running = new Running();
     private final FirstEnqueue firstEnqueue = new FirstEnqueue(Duration.ofSeconds(5));
 
@@ -99,7 +99,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         writer = new EmailWriter(
                 store, new EmailEncoder(wiring.sending(), wiring.cipher()), wiring, options.keepsSubjects());
         ProviderChoice choice = wiring.sending().providers();
-        manyCopies = new ManyCopiesHint(
+        manySiblings = new ManySiblingsHint(
                 choice.usesPlainMailServer() && !choice.features().combinedRecipients());
         listeners = new Listeners(wiring.listeners(), store);
         recordBounce = new RecordBounceUseCase(
@@ -161,7 +161,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
                             + " other changes fail. Call setAutoCommit(false), and enqueue on the connection that makes them."
                             + " With JTA, use a pool that joins the transaction, and turn off its default auto-commit.");
         }
-        submissions.forEach(manyCopies::onEnqueue);
+        submissions.forEach(manySiblings::onEnqueue);
         OutboxTracing tracing = wiring.tracing();
         UUID id = tracing == null
                 ? writer.add(connection, email, submissions, Map.of())

@@ -45,7 +45,7 @@ record MessageIds(Sending sending) {
         return hasOwnId;
     }
 
-    /** Returns the id that the copies of a message share, or null if each is sent with its own. */
+    /** Returns the id that the siblings of a message share, or null if each is sent with its own. */
     @Nullable
     UUID sharedId(EncodedEmail first, Envelope envelope) {
         ProviderChoice providers = sending.providers();

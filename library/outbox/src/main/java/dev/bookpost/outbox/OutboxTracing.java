@@ -80,7 +80,7 @@ public final class OutboxTracing {
         return new TracedGateway(gateway, this);
     }
 
-    /** Copies that are sent together are one observation, that of the first. */
+    /** Siblings that are sent together are one observation, that of the first. */
     private List<SendReceipt> send(Mail mail, Supplier<List<SendReceipt>> send) {
         ReceiverContext<Map<String, String>> context = new ReceiverContext<>(Map::get, Kind.CONSUMER);
         context.setCarrier(traceOf(mail));
@@ -133,8 +133,8 @@ public final class OutboxTracing {
         }
 
         @Override
-        public List<SendReceipt> submitTogether(List<SendRequest> copies) {
-            return tracing.send(copies.getFirst().mail(), () -> super.submitTogether(copies));
+        public List<SendReceipt> submitTogether(List<SendRequest> siblings) {
+            return tracing.send(siblings.getFirst().mail(), () -> super.submitTogether(siblings));
         }
     }
 }

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutgoingEmail {
 
     private final Mailbox recipient;
-    private final List<Mailbox> copyRecipients = new ArrayList<>();
+    private final List<Mailbox> otherRecipients = new ArrayList<>();
     private final List<MessageContent.Header> ccHeaders = new ArrayList<>();
     private final List<MessageContent.Header> headers = new ArrayList<>();
     private final List<MessageContent.Attachment> attachments = new ArrayList<>();
@@ -101,20 +101,20 @@ public final class OutgoingEmail {
     public static OutgoingEmail of(MimeMessage message) throws IOException, MessagingException {
         CompleteMessage complete = CompleteMessage.of(message);
         OutgoingEmail email = copyOf(complete, complete.recipients().getFirst(), null);
-        complete.recipients().stream().skip(1).forEach(email.copyRecipients::add);
+        complete.recipients().stream().skip(1).forEach(email.otherRecipients::add);
         return email;
     }
 
     private static OutgoingEmail copyOf(CompleteMessage complete, Mailbox recipient, @Nullable UUID key) {
-        OutgoingEmail copy = new OutgoingEmail(recipient);
-        copy.complete = complete;
-        copy.completeKey = key;
-        copy.sensitive = complete.isSensitive();
-        copy.from = complete.from();
+        OutgoingEmail email = new OutgoingEmail(recipient);
+        email.complete = complete;
+        email.completeKey = key;
+        email.sensitive = complete.isSensitive();
+        email.from = complete.from();
         Optional.ofNullable(complete.envelopeFrom())
                 .filter(address -> !address.isEmpty())
-                .ifPresent(copy::envelopeFrom);
-        return copy;
+                .ifPresent(email::envelopeFrom);
+        return email;
     }
 
     /** Adds a Cc recipient, who gets a separately tracked email. An email can have 1,000 recipients in all. */
@@ -141,14 +141,14 @@ public final class OutgoingEmail {
 
     private void addRecipient(Mailbox mailbox) {
         requireEditable();
-        require(copyRecipients.size() + 1 < EmailLimits.MAX_RECIPIENTS, "An email can have at most 1,000 recipients");
+        require(otherRecipients.size() + 1 < EmailLimits.MAX_RECIPIENTS, "An email can have at most 1,000 recipients");
         if (recipients().noneMatch(other -> other.address().equals(mailbox.address()))) {
-            copyRecipients.add(mailbox);
+            otherRecipients.add(mailbox);
         }
     }
 
     private Stream<Mailbox> recipients() {
-        return Stream.concat(Stream.of(recipient), copyRecipients.stream());
+        return Stream.concat(Stream.of(recipient), otherRecipients.stream());
     }
 
     /** Sets where this email's bounces go. With {@code <>}, there are none. */
@@ -361,7 +361,7 @@ public final class OutgoingEmail {
         String mime = complete == null ? null : complete.base64();
         MessageContent content =
                 new MessageContent(from, fromName, replyTo, subject, text, html, allHeaders(), attachments, mime);
-        UUID contentKey = copyRecipients.isEmpty() ? completeKey : UUID.randomUUID();
+        UUID contentKey = otherRecipients.isEmpty() ? completeKey : UUID.randomUUID();
         return recipients()
                 .map(mailbox -> submission(mailbox, content, contentKey))
                 .toList();
@@ -369,7 +369,7 @@ public final class OutgoingEmail {
 
     private List<MessageContent.Header> allHeaders() {
         List<MessageContent.Header> all = new ArrayList<>();
-        if (complete == null && (recipient.name() != null || !copyRecipients.isEmpty())) {
+        if (complete == null && (recipient.name() != null || !otherRecipients.isEmpty())) {
             all.add(recipient.asHeader("To"));
         }
         all.addAll(ccHeaders);
@@ -378,7 +378,7 @@ public final class OutgoingEmail {
     }
 
     private Submission submission(Mailbox mailbox, MessageContent content, @Nullable UUID contentKey) {
-        // A given key cannot contain a line break, so the key of a copy never equals one.
+        // A given key cannot contain a line break, so the key of a sibling never equals one.
         String key = dedupKey == null || mailbox.equals(recipient)
                 ? dedupKey
                 : dedupKey + "\n" + mailbox.address().value();

@@ -45,9 +45,9 @@ public final class InMemoryMailOutbox implements MailOutbox {
 
     private record Entry(UUID id, int seq, NewMessage message, Instant enqueuedAt) {
 
-        /** The copies of one message share the very same contents, or the source of a complete message. */
+        /** The siblings of one message share the very same contents, or the source of a complete message. */
         @SuppressWarnings("ReferenceEquality") // two messages may be equal
-        boolean isCopyOf(Entry other) {
+        boolean isSiblingOf(Entry other) {
             MessageContent content = message.content();
             MessageContent others = other.message().content();
             return (content == others
@@ -80,11 +80,11 @@ public final class InMemoryMailOutbox implements MailOutbox {
 
     @Override
     public synchronized UUID enqueue(@Nullable Connection connection, OutgoingEmail email) {
-        List<NewMessage> copies = email.validatedCopies();
-        UUID earlier = byDedupKey.get(copies.getFirst().dedupKey());
+        List<NewMessage> siblings = email.validatedCopies();
+        UUID earlier = byDedupKey.get(siblings.getFirst().dedupKey());
         return earlier != null
                 ? earlier
-                : copies.stream().map(this::addOnce).toList().getFirst();
+                : siblings.stream().map(this::addOnce).toList().getFirst();
     }
 
     private UUID addOnce(NewMessage message) {
@@ -130,7 +130,7 @@ public final class InMemoryMailOutbox implements MailOutbox {
         String group = entry.message().group();
         boolean hasLaterEmail = group != null
                 && entries.values().stream()
-                        .filter(other -> other.seq() > entry.seq() && !other.isCopyOf(entry))
+                        .filter(other -> other.seq() > entry.seq() && !other.isSiblingOf(entry))
                         .anyMatch(other -> group.equals(other.message().group()));
         if (RequeueRule.objection(mail.expiresAt(), store.now(), hasLaterEmail, store.isSuppressed(mail.recipient()))
                 .isPresent()) {

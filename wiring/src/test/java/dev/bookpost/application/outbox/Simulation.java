@@ -333,7 +333,7 @@ final class Simulation {
 
         private void send(ProviderLane lane, ClaimedEmail email) {
             if (!lane.send().mayStart(email)) {
-                finish(lane, lane.send().sendWithCopies(email));
+                finish(lane, lane.send().sendWithSiblings(email));
                 return;
             }
             latestLatency = ROUND_TIME; // Kafka's
@@ -349,8 +349,8 @@ final class Simulation {
 
         /** A single email is judged when its reply arrives, and combined copies at once. */
         private static Supplier<List<SendResult>> transmit(SendEmailUseCase send, ClaimedEmail email) {
-            if (email.withCopies().size() > 1) {
-                List<SendResult> results = send.sendWithCopies(email);
+            if (email.withSiblings().size() > 1) {
+                List<SendResult> results = send.sendWithSiblings(email);
                 return () -> results;
             }
             SendEmailUseCase.Transmission transmission = send.transmit(email);

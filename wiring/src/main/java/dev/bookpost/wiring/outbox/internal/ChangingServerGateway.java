@@ -86,12 +86,12 @@ final class ChangingServerGateway implements MailGateway, AutoCloseable {
     }
 
     @Override
-    public List<SendReceipt> submitTogether(List<SendRequest> copies) {
+    public List<SendReceipt> submitTogether(List<SendRequest> siblings) {
         return attempt(
-                copies.size(),
-                gateway -> gateway.combines(copies.getFirst().mail())
-                        ? gateway.submitTogether(copies)
-                        : Collections.nCopies(copies.size(), NOT_STARTED));
+                siblings.size(),
+                gateway -> gateway.combines(siblings.getFirst().mail())
+                        ? gateway.submitTogether(siblings)
+                        : Collections.nCopies(siblings.size(), NOT_STARTED));
     }
 
     private List<SendReceipt> attempt(int emails, Function<SmtpMailGateway, List<SendReceipt>> send) {

@@ -21,7 +21,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
-import dev.bookpost.domain.outbox.internal.storage.EmailCopies;
+import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
 import dev.bookpost.persistence.outbox.internal.Autocommit;
 import dev.bookpost.persistence.outbox.internal.FloodQueries;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
@@ -108,7 +108,7 @@ public final class MysqlOutboxStore implements OperatorStore {
     }
 
     @Override
-    public AddedEmail addReturningCode(Connection connection, EmailCopies copies, @Nullable UUID sharedId)
+    public AddedEmail addReturningCode(Connection connection, SiblingEmails copies, @Nullable UUID sharedId)
             throws SQLException {
         TrackingCode code = CallerWrites.newCode(copies.emails().getFirst());
         UUID id =

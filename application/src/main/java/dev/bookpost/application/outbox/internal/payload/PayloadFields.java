@@ -44,7 +44,7 @@ public final class PayloadFields {
                         : "");
     }
 
-    /** Returns a key that is equal only for the copies of one message, as for its To, Cc and Bcc recipients. */
+    /** Returns a key that is equal only for the siblings of one message, as for its To, Cc and Bcc recipients. */
     public static String messageOf(Mail mail) {
         return sharedMessage(mail).map(PayloadFields::digest).orElseGet(mail.id()::toString);
     }

@@ -1,4 +1,4 @@
 /**
- * Reads the sender, and which emails are copies of one message, from stored contents without parsing them.
+ * Reads the sender, and which emails are siblings, from stored contents without parsing them.
  */
 package dev.bookpost.application.outbox.internal.payload;

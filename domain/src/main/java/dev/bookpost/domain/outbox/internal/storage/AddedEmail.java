@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record AddedEmail(UUID id, Optional<TrackingCode> code) {
-    /** Describes a new row. Combined copies are sent with the code of their shared id, and any other email with its own. */
+    /** Describes a new row. Combined siblings are sent with the code of their shared id, and any other email with its own. */
     public static AddedEmail inserted(TrackingCode own, @Nullable UUID sharedId) {
         return new AddedEmail(
                 own.emailId(), Optional.of(sharedId == null ? own : new TrackingCode(sharedId, sharedId)));

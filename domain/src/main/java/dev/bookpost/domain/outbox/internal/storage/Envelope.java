@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepsMessageId whether the application chose the Message-ID of its complete message
  * @param retriesRefused whether an earlier refusal of the address is ignored. Releases before 0.5 ignore this instead
  * @param sensitive whether the contents are never kept. Releases before 0.9 ignore this, and keep nothing
- * @param sharedId the same for all copies of a message; null if it has one recipient, or was enqueued before 0.6
+ * @param sharedId the same for all siblings of a message; null if it has one recipient, or was enqueued before 0.6
  * @param trace the headers that continue a trace
  */
 @NullMarked

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 /** Finds the code for an email's Message-ID in what a store has kept of it. */
 @NullMarked
 public final class StoredCodes {
-    /** A queued copy has the shared id in its {@link Envelope}. A sent one has it twice, as its id at the provider. */
+    /** A queued sibling has the shared id in its {@link Envelope}. A sent one has it twice, as its id at the provider. */
     private static final Pattern SHARED_ID =
             Pattern.compile("\"sharedId\": ?\"([0-9a-f-]{36})\"|^([0-9a-f-]{36})\\.\\2$");
 
     private StoredCodes() {}
 
-    /** Returns the code that the copies of a message share, if this envelope or provider's id has one. */
+    /** Returns the code that the siblings of a message share, if this envelope or provider's id has one. */
     public static Optional<TrackingCode> sharedIn(@Nullable String stored) {
         return SHARED_ID
                 .matcher(requireNonNullElse(stored, ""))

@@ -10,16 +10,19 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds the copies of one message in a claim, for a gateway that sends them together. */
+/**
+ * Finds siblings in a claim, for a gateway that sends them together. A message to several recipients is stored as one email
+ * for each of them, and those emails are siblings.
+ */
 @NullMarked
-final class Copies {
+final class Siblings {
 
     /** Every mail server must take this many recipients (RFC 5321, section 4.5.3.1.8). */
     private static final int MOST_TOGETHER = 100;
 
-    private Copies() {}
+    private Siblings() {}
 
-    /** Attaches each copy to the first of its message, and returns the emails that are attached to none, in order. */
+    /** Attaches each sibling to the first of its message, and returns the emails that are attached to none, in order. */
     static List<ClaimedEmail> combine(List<ClaimedEmail> emails, MailGateway gateway) {
         if (emails.size() == 1) {
             return emails;
@@ -29,7 +32,7 @@ final class Copies {
         for (ClaimedEmail email : emails) {
             Optional<String> message = keyOf(email.mail(), gateway);
             ClaimedEmail first = message.map(firstByMessage::get).orElse(null);
-            if (first != null && hasRoom(first.withCopies(), email.mail())) {
+            if (first != null && hasRoom(first.withSiblings(), email.mail())) {
                 first.attach(email);
             } else {
                 firsts.add(email);
@@ -51,6 +54,7 @@ final class Copies {
     /** A recipient who is sent the same message twice gets it twice. */
     private static boolean hasRoom(List<ClaimedEmail> together, Mail mail) {
         return together.size() < MOST_TOGETHER
-                && together.stream().noneMatch(copy -> copy.mail().recipient().equals(mail.recipient()));
+                && together.stream()
+                        .noneMatch(sibling -> sibling.mail().recipient().equals(mail.recipient()));
     }
 }

@@ -7,26 +7,26 @@ import org.slf4j.LoggerFactory;
 
 /** Logs once that a message with many recipients is sent as many messages, which can use up a mail server's quota. */
 @NullMarked
-final class ManyCopiesHint {
+final class ManySiblingsHint {
 
     private static final int MANY = 10;
 
     private @Nullable UUID contentKey;
-    private int copies;
+    private int siblings;
     private boolean isSilent;
 
-    ManyCopiesHint(boolean couldCombine) {
+    ManySiblingsHint(boolean couldCombine) {
         isSilent = !couldCombine;
     }
 
-    /** The copies of a complete message are enqueued one by one, so it counts consecutive ones. */
+    /** The siblings of a complete message are enqueued one by one, so it counts consecutive ones. */
     synchronized void onEnqueue(Submission email) {
         if (isSilent || email.contentKey() == null) {
             return;
         }
-        copies = email.contentKey().equals(contentKey) ? copies + 1 : 1;
+        siblings = email.contentKey().equals(contentKey) ? siblings + 1 : 1;
         contentKey = email.contentKey();
-        if (copies == MANY) {
+        if (siblings == MANY) {
             isSilent = true;
             LoggerFactory.getLogger(JdbcMailOutbox.class)
                     .info(

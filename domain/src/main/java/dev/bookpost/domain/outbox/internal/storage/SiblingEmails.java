@@ -10,12 +10,12 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copies of one message that are to be stored, each for one recipient.
+ * The siblings of one message that are to be stored, each for one recipient.
  *
  * @param keptSubject as in {@link LibraryStore#addWithSubject}, or null to keep none
  */
 @NullMarked
-public record EmailCopies(
+public record SiblingEmails(
         List<EncodedEmail> emails, @Nullable String keptSubject) {
     /** Stores them with the simplest method that fits, and returns the id of the first. */
     public UUID addTo(LibraryStore store, Connection connection) throws SQLException {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-class ManyCopiesHintTest {
+class ManySiblingsHintTest {
 
     @ParameterizedTest
     @CsvSource({"10, false, 1", "9, false, 0", "10, true, 0"})
