@@ -1,26 +1,18 @@
 package dev.bookpost.persistence.studio;
 
 import dev.bookpost.domain.directory.DirectoryRepository;
-import dev.bookpost.domain.events.internal.EventRepository;
 import dev.bookpost.domain.feed.FeedRepository;
 import dev.bookpost.domain.notice.SubscriptionRepository;
 import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.domain.report.ReportRepository;
 import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.AccountLinkRepository;
-import dev.bookpost.domain.studio.internal.CallRepository;
-import dev.bookpost.domain.studio.internal.NoticeRepository;
-import dev.bookpost.domain.studio.internal.ScheduleRepository;
-import dev.bookpost.domain.studio.internal.TermsRepository;
-import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
-import dev.bookpost.domain.token.internal.ApiTokenRepository;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import dev.bookpost.persistence.events.internal.JooqEventRepository;
 import dev.bookpost.persistence.member.JooqDirectoryRepository;
 import dev.bookpost.persistence.token.internal.JooqApiTokenRepository;
-import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 
@@ -69,42 +61,16 @@ record JooqStudioRepositories(DSLContext db) implements StudioRepositories {
     }
 
     @Override
-    public TermsRepository terms() {
-        return new JooqTermsRepository(db);
-    }
-
-    @Override
-    public Optional<ScheduleRepository> schedules() {
-        return Optional.of(new JooqScheduleRepository(db));
-    }
-
-    @Override
-    public Optional<CallRepository> calls() {
-        return Optional.of(new JooqCallRepository(db));
-    }
-
-    @Override
-    public Optional<NoticeRepository> notices() {
-        return Optional.of(new JooqNoticeRepository(db));
-    }
-
-    @Override
-    public Optional<WaitlistRequestRepository> waitlistRequests() {
-        return Optional.of(new JooqWaitlistRequestRepository(db));
-    }
-
-    @Override
-    public Optional<EventRepository> events() {
-        return Optional.of(new JooqEventRepository(db));
-    }
-
-    @Override
-    public Optional<ApiTokenRepository> apiTokens() {
-        return Optional.of(new JooqApiTokenRepository(db));
-    }
-
-    @Override
-    public Optional<AccountLinkRepository> accountLinks() {
-        return Optional.of(new JooqAccountLinkRepository(db));
+    public InternalRepositories internalRepositories() {
+        return new InternalRepositories(
+                new JooqAccountLinkRepository(db),
+                new JooqApiTokenRepository(db),
+                new JooqCallRepository(db),
+                new JooqEventRepository(db),
+                new JooqNoticeRepository(db),
+                new JooqScheduleRepository(db),
+                new JooqTermsRepository(db),
+                new JooqWaitlistRequestRepository(db),
+                /* areStandIns= */ false);
     }
 }

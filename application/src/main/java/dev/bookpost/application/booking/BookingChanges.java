@@ -17,9 +17,9 @@ import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
 import java.time.Instant;
@@ -142,7 +142,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             new PassExtension(locks.tx()).keepUsable(before, policy.resource());
         }
         if (before.state().status() == Status.CONFIRMED && moved.state().status() == Status.PENDING) {
-            StudioRepositories.of(locks.tx())
+            InternalRepositories.of(locks.tx())
                     .terms()
                     .recordReleased(before.id(), before.slot().start());
         }

@@ -20,6 +20,7 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
@@ -371,6 +372,6 @@ public final class BookingLifecycle {
             apply(locks, new BookingEvent.Erased(booking.with(cancelled)));
         }
         locks.tx().bookings().eraseNotes(member);
-        StudioRepositories.of(locks.tx()).events().ifPresent(events -> events.addForBookingsOf(member.id(), now));
+        InternalRepositories.of(locks.tx()).events().addForBookingsOf(member.id(), now);
     }
 }

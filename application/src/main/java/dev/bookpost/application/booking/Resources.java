@@ -24,6 +24,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.Created;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -251,10 +252,10 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             Resource changed = sessions.carry();
             locks.save(changed);
             if (changed.freeCancelHours() > present.freeCancelHours()) {
-                StudioRepositories.of(tx).terms().keepDeadline(id, present.freeCancelHours(), clock.instant());
+                InternalRepositories.of(tx).terms().keepDeadline(id, present.freeCancelHours(), clock.instant());
             }
             if (changed.archived() && !present.archived()) {
-                StudioRepositories.of(tx).terms().recordArchived(id, clock.instant());
+                InternalRepositories.of(tx).terms().recordArchived(id, clock.instant());
             }
             closuresChanged(tx, List.of(changed), present.ownRules().closures(), changed.ownRules().closures());
             if (sessions.mayDiffer()) {

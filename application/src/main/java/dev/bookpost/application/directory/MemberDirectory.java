@@ -20,6 +20,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.Created;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -93,7 +94,7 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
         }
         tx.members().removeTokensExcept(before);
         // The caller rewrites the queued reminders, which gives them new links.
-        StudioRepositories.of(tx).accountLinks().ifPresent(links -> links.revokeUnsubscribeLinks(before));
+        InternalRepositories.of(tx).accountLinks().revokeUnsubscribeLinks(before);
         tx.outbox().withdraw(MemberMails.WELCOME, before.id());
         tx.outbox().withdraw(MemberMails.PASSWORD_RESET, before.id());
         List<UUID> references = Stream.concat(Stream.of(before.id()), tx.bookings().idsOf(before).stream())

@@ -16,9 +16,8 @@ import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.ScheduleRepository;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -114,10 +113,7 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
         Set<UUID> ids = resources.filter(Resource::isClass).map(Resource::id).collect(Collectors.toSet());
         return new Classes(
                 tx.bookings().countLiveOf(ids, period),
-                StudioRepositories.of(tx)
-                        .schedules()
-                        .map(ScheduleRepository::revisions)
-                        .orElse(Map.of()));
+                InternalRepositories.of(tx).schedules().revisions());
     }
 
     /** Empty classes start today, because the timetable of earlier days is not known. */

@@ -24,6 +24,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -217,7 +218,7 @@ public record Accounts(
     public void forget() {
         Instant now = clock.instant();
         transactions.run(tx -> tx.members().removeExpiredTokens(now));
-        transactions.run(tx -> StudioRepositories.of(tx).waitlistRequests().ifPresent(requests -> requests.removePast(now)));
+        transactions.run(tx -> InternalRepositories.of(tx).waitlistRequests().removePast(now));
         int erased = 0;
         while (erased < MOST_AT_ONCE && transactions.call(tx -> forgetOne(tx, now))) {
             erased++;

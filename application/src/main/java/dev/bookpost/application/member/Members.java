@@ -18,6 +18,7 @@ import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Locale;
@@ -161,9 +162,11 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
             // The person who signed up knew the same password as the owner of the address, so the sessions are hers.
             boolean keepsSessions = knowsPassword && !before.emailConfirmed()
                     && (hash == null || !link.changesAddress() || newPassword.equals(currentPassword));
-            StudioRepositories.of(tx).accountLinks().filter(links -> keepsSessions).ifPresentOrElse(
-                    links -> links.revokeAllExcept(member, token),
-                    () -> tx.members().removeTokensExcept(member, session, token));
+            if (keepsSessions && !InternalRepositories.of(tx).areStandIns()) {
+                InternalRepositories.of(tx).accountLinks().revokeAllExcept(member, token);
+            } else {
+                tx.members().removeTokensExcept(member, session, token);
+            }
             if (!keepsSessions && hash != null) {
                 tx.members().setPassword(member, hash);
             }

@@ -9,6 +9,7 @@ import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.report.ReportRepository.Totals;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -61,7 +62,8 @@ public record MonthlyReports(Transactions transactions) {
                     .map(row -> shareOf(period, row, capacities.getOrDefault(row.resourceId(), row.bookings())))
                     .filter(row -> row.minutes() > 0 || !row.start().isBefore(period.start()))
                     .toList();
-            Map<UUID, Instant> archiveDates = StudioRepositories.of(tx).terms().archiveDates();
+            Map<UUID, Instant> archiveDates =
+                    InternalRepositories.of(tx).terms().archiveDates();
             List<ResourceFigures> resources = new ArrayList<>();
             long offeredInAll = 0;
             for (Resource resource : tx.resources().all()) {

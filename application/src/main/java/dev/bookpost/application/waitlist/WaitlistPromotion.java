@@ -23,6 +23,7 @@ import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import dev.bookpost.domain.waitlist.internal.Freed;
@@ -128,10 +129,9 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                 end(waiting.entry(), locks);
             } else {
                 if (!waiting.slot().equals(stored.slot())) {
-                    StudioRepositories.of(locks.tx())
+                    InternalRepositories.of(locks.tx())
                             .schedules()
-                            .ifPresent(schedules -> schedules.resizeWaitlistEntry(
-                                    stored.id(), waiting.slot().end()));
+                            .resizeWaitlistEntry(stored.id(), waiting.slot().end());
                 }
                 remaining.add(waiting);
             }

@@ -30,6 +30,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
@@ -96,10 +97,10 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             Transaction tx = locks.tx();
             refuseUnlessFull(locks, member.id(), resourceId, slot);
             Access.refuseIfRevoked(tx, member);
-            StudioRepositories.of(tx)
-                    .waitlistRequests()
-                    .orElseThrow(() -> new Refusal(Code.EMAIL_UNCONFIRMED))
-                    .save(member.id(), request);
+            if (InternalRepositories.of(tx).areStandIns()) {
+                throw new Refusal(Code.EMAIL_UNCONFIRMED);
+            }
+            InternalRepositories.of(tx).waitlistRequests().save(member.id(), request);
             return request;
         });
     }

@@ -2,7 +2,6 @@ package dev.bookpost.domain.studio;
 
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.directory.DirectoryRepository;
-import dev.bookpost.domain.events.internal.EventRepository;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.feed.FeedRepository;
 import dev.bookpost.domain.notice.SubscriptionRepository;
@@ -10,21 +9,13 @@ import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.domain.report.ReportRepository;
-import dev.bookpost.domain.studio.internal.AccountLinkRepository;
-import dev.bookpost.domain.studio.internal.CallRepository;
-import dev.bookpost.domain.studio.internal.NoticeRepository;
-import dev.bookpost.domain.studio.internal.ScheduleRepository;
-import dev.bookpost.domain.studio.internal.TermsRepository;
-import dev.bookpost.domain.studio.internal.UnrecordedTerms;
-import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
-import dev.bookpost.domain.token.internal.ApiTokenRepository;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** The repositories of the studio features, bound to one transaction. Only the built-in store has the optional ones. */
+/** The repositories of the studio features, bound to one transaction. */
 @NullMarked
 public interface StudioRepositories {
 
@@ -56,56 +47,21 @@ public interface StudioRepositories {
 
     WaitlistRepository waitlists();
 
+    /** Returns the repositories that are not API. Every store except the built-in one gets stand-ins. */
     @Internal
-    default Optional<AccountLinkRepository> accountLinks() {
-        return Optional.empty();
-    }
-
-    @Internal
-    default Optional<ApiTokenRepository> apiTokens() {
-        return Optional.empty();
-    }
-
-    @Internal
-    default Optional<CallRepository> calls() {
-        return Optional.empty();
-    }
-
-    @Internal
-    default Optional<EventRepository> events() {
-        return Optional.empty();
-    }
-
-    @Internal
-    default Optional<NoticeRepository> notices() {
-        return Optional.empty();
-    }
-
-    @Internal
-    default Optional<ScheduleRepository> schedules() {
-        return Optional.empty();
-    }
-
-    @Internal
-    default Optional<WaitlistRequestRepository> waitlistRequests() {
-        return Optional.empty();
-    }
-
-    /** By default, every booking follows its resource's current rules. */
-    @Internal
-    default TermsRepository terms() {
-        return new UnrecordedTerms();
+    default InternalRepositories internalRepositories() {
+        return StandIns.REPOSITORIES;
     }
 
     /** Writes an event in the transaction of its change, if this store has an event feed. */
     @Internal
     default void addEvent(StudioEvent event) {
-        events().ifPresent(events -> events.add(event));
+        internalRepositories().events().add(event);
     }
 
     /** Ends the tokens of a locked account that is being recovered, demoted or erased. */
     @Internal
     default void revokeApiTokens(UUID ownerId) {
-        apiTokens().ifPresent(tokens -> tokens.removeOwnedBy(ownerId));
+        internalRepositories().apiTokens().removeOwnedBy(ownerId);
     }
 }

@@ -17,6 +17,7 @@ import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -53,7 +54,7 @@ public final class BookingFacts {
     }
 
     public BookingTerms terms(UUID bookingId) {
-        return terms.computeIfAbsent(bookingId, StudioRepositories.of(tx).terms()::find);
+        return terms.computeIfAbsent(bookingId, InternalRepositories.of(tx).terms()::find);
     }
 
     /** Notes that a booking is new, so it has no terms to read. */
@@ -62,13 +63,13 @@ public final class BookingFacts {
     }
 
     public void mark(UUID bookingId, Mark mark) {
-        StudioRepositories.of(tx).terms().mark(bookingId, mark);
+        InternalRepositories.of(tx).terms().mark(bookingId, mark);
         terms.remove(bookingId);
     }
 
     public void unmark(UUID bookingId, Mark mark) {
         if (terms(bookingId).has(mark)) {
-            StudioRepositories.of(tx).terms().unmark(bookingId, mark);
+            InternalRepositories.of(tx).terms().unmark(bookingId, mark);
             terms.remove(bookingId);
         }
     }
@@ -149,7 +150,7 @@ public final class BookingFacts {
                         && date.state().status() == Status.PENDING)
                 .filter(date -> !resource.isCalledOff(date.slot()))
                 .toList();
-        Set<UUID> separate = StudioRepositories.of(tx)
+        Set<UUID> separate = InternalRepositories.of(tx)
                 .terms()
                 .marked(pending.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
         List<Booking> together =
@@ -159,7 +160,7 @@ public final class BookingFacts {
 
     /** Returns the current form of the calendar entries that earlier emails added. The summary of a series added none. */
     public List<CalendarEntry> emailedEntries(List<Booking> bookings, Resource resource, Locale locale) {
-        Set<UUID> separate = StudioRepositories.of(tx)
+        Set<UUID> separate = InternalRepositories.of(tx)
                 .terms()
                 .marked(bookings.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
         Studio studio = resource.studio();

@@ -10,6 +10,7 @@ import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.CalledOff;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +50,7 @@ public record BookingView(ChangePolicy policy, String teacher, Optional<CalledOf
         }
         Function<UUID, Resource> resources =
                 tx.resources().lookupOf(bookings.stream().map(Booking::resourceId));
-        Map<UUID, BookingTerms> terms = StudioRepositories.of(tx)
+        Map<UUID, BookingTerms> terms = InternalRepositories.of(tx)
                 .terms()
                 .findAll(bookings.stream().map(Booking::id).toList());
         List<Substitution> substitutions =

@@ -4,8 +4,8 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.NoticeRepository.Edit;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
@@ -43,7 +43,7 @@ public final class ChangedDetails {
         mark(tx, zone, slot -> showsOtherTime(before, after, slot));
         boolean revised = differs(place) || differs(teacher) || !before.name().equals(after.name());
         if (revised) {
-            StudioRepositories.of(tx).schedules().ifPresent(stored -> stored.revise(after.id()));
+            InternalRepositories.of(tx).schedules().revise(after.id());
         }
         return revised;
     }
@@ -82,7 +82,7 @@ public final class ChangedDetails {
                 .filter(affected)
                 .map(Slot::start)
                 .toList();
-        StudioRepositories.of(tx).notices().ifPresent(notices -> notices.markChanged(edit, starts));
+        InternalRepositories.of(tx).notices().markChanged(edit, starts);
     }
 
     private static String places(Resource resource) {

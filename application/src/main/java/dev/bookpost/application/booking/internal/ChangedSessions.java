@@ -7,6 +7,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import dev.bookpost.domain.studio.internal.SessionMatcher;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -55,16 +55,15 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
         if (!mayDiffer()) {
             return after;
         }
-        Optional<ScheduleRepository> schedules = StudioRepositories.of(tx).schedules();
+        ScheduleRepository schedules = InternalRepositories.of(tx).schedules();
         if (!before.isClass() || !after.isClass()) {
-            schedules.ifPresent(stored -> stored.replaceSuccessors(after.id(), List.of()));
+            schedules.replaceSuccessors(after.id(), List.of());
             return after;
         }
         SessionMatcher matcher = new SessionMatcher(before.ownRules(), after.ownRules());
         Set<Successor> successors = new LinkedHashSet<>();
         Resource carried = after;
-        for (Successor known :
-                affected(schedules.map(stored -> stored.successors(after.id())).orElse(List.of()))) {
+        for (Successor known : affected(schedules.successors(after.id()))) {
             List<Instant> starts = isSession(known.newStart()) ? List.of() : matcher.successorsOf(known.newStart());
             if (starts.isEmpty()) {
                 successors.add(known);
@@ -79,7 +78,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
             }
         }
         successors.removeIf(this::isSettled);
-        schedules.ifPresent(stored -> stored.replaceSuccessors(after.id(), successors));
+        schedules.replaceSuccessors(after.id(), successors);
         carrySubstitutes(matcher);
         return carried;
     }

@@ -9,7 +9,7 @@ import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import java.time.Instant;
@@ -31,9 +31,7 @@ public record ConfirmationLinks(Transaction tx, Instant now) {
     /** Returns a new link for this address. If it is a correction, the links to the first address end. */
     public Token issue(Member member, EmailAddress address) {
         if (isCorrection(member, address)) {
-            StudioRepositories.of(tx)
-                    .accountLinks()
-                    .ifPresent(links -> links.revokeConfirmations(member, member.email()));
+            InternalRepositories.of(tx).accountLinks().revokeConfirmations(member, member.email());
             tx.outbox().withdraw(MemberMails.WELCOME, member.id());
         }
         return tx.members().issue(member, Token.Purpose.CONFIRM, address.value(), now);
@@ -72,9 +70,9 @@ public record ConfirmationLinks(Transaction tx, Instant now) {
 
     private Optional<String> aboutWaitlist(Member member) {
         Texts texts = new Texts(member.locale());
-        return StudioRepositories.of(tx)
+        return InternalRepositories.of(tx)
                 .waitlistRequests()
-                .flatMap(requests -> requests.find(member.id()))
+                .find(member.id())
                 .filter(request ->
                         !member.emailConfirmed() && request.slot().start().isAfter(now))
                 .map(request -> {

@@ -9,11 +9,11 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import java.time.Instant;
@@ -58,7 +58,7 @@ public record CurrentDetailsEmail(LockedBookings locks, Predicate<Member> waitsF
         } else {
             sendWithNews(booking, member);
         }
-        StudioRepositories.of(tx).calls().ifPresent(calls -> calls.followLatestEmail(member.id(), booking.id()));
+        InternalRepositories.of(tx).calls().followLatestEmail(member.id(), booking.id());
     }
 
     boolean isCalledOff(Booking booking) {

@@ -6,8 +6,8 @@ import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import java.time.Instant;
@@ -76,7 +76,7 @@ public record Remarks(BookingFacts facts, Texts texts) {
             return List.of();
         }
         Times times = new Times(texts, resource.rules().zone());
-        return StudioRepositories.of(facts.tx())
+        return InternalRepositories.of(facts.tx())
                 .terms()
                 .releasedStart(booking.id())
                 .map(start -> texts.get("remark.released", times.dayAndClock(start)))

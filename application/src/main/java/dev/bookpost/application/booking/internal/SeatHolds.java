@@ -5,7 +5,7 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
-import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,8 +48,7 @@ public record SeatHolds(
     private static SeatHolds read(Transaction tx, Resource resource, Filter bookings, Instant now) {
         Map<Slot, Integer> booked = tx.bookings().countLiveByTime(bookings);
         Set<Instant> starts = booked.keySet().stream().map(Slot::start).collect(Collectors.toSet());
-        List<Successor> holds = StudioRepositories.of(tx).schedules().stream()
-                .flatMap(stored -> stored.successors(resource.id()).stream())
+        List<Successor> holds = InternalRepositories.of(tx).schedules().successors(resource.id()).stream()
                 .filter(next ->
                         !next.cancelled() && starts.contains(next.oldStart()) && resource.hasSessionAt(next.newStart()))
                 .toList();

@@ -6,9 +6,9 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Call;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -38,9 +38,6 @@ public record StoredCalls(Transaction tx, Instant now) {
             }
             return requireNonNull(resources.get(id)).isCalledOff(slot);
         };
-        return StudioRepositories.of(tx)
-                .calls()
-                .map(calls -> calls.open(filter, urgency, isCalledOff, limit))
-                .orElse(List.of());
+        return InternalRepositories.of(tx).calls().open(filter, urgency, isCalledOff, limit);
     }
 }

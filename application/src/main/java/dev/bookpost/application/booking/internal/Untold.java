@@ -9,10 +9,10 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.NoticeRepository;
 import dev.bookpost.domain.studio.internal.NoticeRepository.BookedTime;
 import dev.bookpost.domain.studio.internal.NoticeRepository.Known;
@@ -93,10 +93,11 @@ public record Untold(Transaction tx, Instant now) {
 
     /** Like {@link #find}, but includes bookings without topics, such as those whose change was undone. */
     public List<News> compare(Filter filter) {
-        NoticeRepository notices = StudioRepositories.of(tx).notices().orElse(null);
-        if (notices == null) {
+        InternalRepositories repositories = InternalRepositories.of(tx);
+        if (repositories.areStandIns()) {
             return List.of();
         }
+        NoticeRepository notices = repositories.notices();
         Map<Booking, Member> bookings = filter.memberId() == null
                 ? tx.bookings().liveAtAny(byResource(times(filter, Untold::mayHaveNews)))
                 : tx.bookings().withMembers(filter);
@@ -140,10 +141,7 @@ public record Untold(Transaction tx, Instant now) {
     }
 
     private List<BookedTime> times(Filter filter, BiPredicate<Resource, BookedTime> wanted) {
-        List<BookedTime> times = StudioRepositories.of(tx)
-                .notices()
-                .map(notices -> notices.times(filter))
-                .orElse(List.of());
+        List<BookedTime> times = InternalRepositories.of(tx).notices().times(filter);
         Map<UUID, Resource> resources = new HashMap<>();
         if (!times.isEmpty()) {
             tx.resources().all().forEach(resource -> resources.put(resource.id(), resource));
@@ -184,7 +182,7 @@ public record Untold(Transaction tx, Instant now) {
                 known.changed(),
                 null,
                 0);
-        NoticeRepository notices = StudioRepositories.of(tx).notices().orElseThrow();
+        NoticeRepository notices = InternalRepositories.of(tx).notices();
         if (!updated.equals(known)) {
             notices.save(news.booking(), updated);
         }

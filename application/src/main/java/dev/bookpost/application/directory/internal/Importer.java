@@ -13,6 +13,7 @@ import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -79,7 +80,7 @@ public record Importer(Transactions transactions, Clock clock) {
             }
         }
         if (!addresses.isEmpty()) {
-            StudioRepositories.of(tx).calls().ifPresent(calls -> calls.addFamilyContacts(addresses));
+            InternalRepositories.of(tx).calls().addFamilyContacts(addresses);
         }
     }
 

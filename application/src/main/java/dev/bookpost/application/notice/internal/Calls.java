@@ -6,8 +6,8 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,9 +25,7 @@ public record Calls(Transactions transactions, Clock clock) {
     /** Returns who missed a change in the filter's resource and period, with the most urgent first. */
     public List<CallRepository.Call> open(Member reader, Filter filter, int limit) {
         Access.toRead(reader);
-        return transactions.call(tx -> StudioRepositories.of(tx).calls().isPresent()
-                ? new OpenCalls(tx, clock.instant()).list(filter, limit)
-                : List.of());
+        return transactions.call(tx -> new OpenCalls(tx, clock.instant()).list(filter, limit));
     }
 
     /** Ticks off what staff saw of a member's call. Doing it again changes nothing. */
@@ -47,17 +45,15 @@ public record Calls(Transactions transactions, Clock clock) {
                         .filter(news -> ids.contains(news.id()))
                         .forEach(untold::settle);
             }
-            StudioRepositories.of(tx).calls().ifPresent(calls -> calls.close(memberId, ids));
+            InternalRepositories.of(tx).calls().close(memberId, ids);
         });
     }
 
     /** Whether an email about a change to a session that is near has been delayed. */
     public boolean isAnyDelayed(Member reader) {
         Access.toRead(reader);
-        return transactions.call(tx -> StudioRepositories.of(tx)
-                .calls()
-                .filter(calls -> calls.isAnyDelayed(clock.instant().plus(Untold.LEAD)))
-                .isPresent());
+        return transactions.call(tx ->
+                InternalRepositories.of(tx).calls().isAnyDelayed(clock.instant().plus(Untold.LEAD)));
     }
 
     /** Returns, by member id, the relative at whose address each of these members was imported. */
@@ -65,26 +61,20 @@ public record Calls(Transactions transactions, Clock clock) {
         Access.toRead(reader);
         return memberIds.isEmpty()
                 ? Map.of()
-                : transactions.call(tx -> StudioRepositories.of(tx)
-                        .calls()
-                        .map(calls -> calls.familyContacts(memberIds))
-                        .orElse(Map.of()));
+                : transactions.call(tx -> InternalRepositories.of(tx).calls().familyContacts(memberIds));
     }
 
     /** Returns who is booked or waiting at the wanted times that have not ended, and has no working address. */
     public List<Member> withoutWorkingAddress(Member reader, Filter filter, Predicate<Slot> wanted) {
         Access.toRead(reader);
-        return transactions.call(tx -> StudioRepositories.of(tx)
+        return transactions.call(tx -> InternalRepositories.of(tx)
                 .calls()
-                .map(calls -> calls.withoutWorkingAddress(
-                        filter, wanted.and(slot -> slot.end().isAfter(clock.instant()))))
-                .orElse(List.of()));
+                .withoutWorkingAddress(filter, wanted.and(slot -> slot.end().isAfter(clock.instant()))));
     }
 
     /** Call it every hour. */
     public void cleanUp() {
-        transactions.run(tx -> StudioRepositories.of(tx)
-                .calls()
-                .ifPresent(calls -> calls.cleanUp(clock.instant().minus(KEPT_AFTER_THE_END))));
+        transactions.run(tx ->
+                InternalRepositories.of(tx).calls().cleanUp(clock.instant().minus(KEPT_AFTER_THE_END)));
     }
 }

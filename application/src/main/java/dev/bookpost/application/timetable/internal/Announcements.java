@@ -10,8 +10,8 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.NoticeRepository;
 import dev.bookpost.domain.studio.internal.NoticeRepository.BookedTime;
 import java.time.Clock;
@@ -150,7 +150,7 @@ public record Announcements(Transactions transactions, BookingLifecycle lifecycl
     }
 
     private static NoticeRepository notices(Transaction tx) {
-        return StudioRepositories.of(tx).notices().orElseThrow();
+        return InternalRepositories.of(tx).notices();
     }
 
     private Untold untold(Transaction tx) {

@@ -6,7 +6,7 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
-import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -33,14 +33,7 @@ record MoveDecision(
         Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves, List<Successor> guessed, Instant now) {
     static MoveDecision of(Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves, Instant now) {
         return new MoveDecision(
-                tx,
-                resource,
-                moves,
-                StudioRepositories.of(tx)
-                        .schedules()
-                        .map(stored -> stored.successors(resource.id()))
-                        .orElse(List.of()),
-                now);
+                tx, resource, moves, InternalRepositories.of(tx).schedules().successors(resource.id()), now);
     }
 
     /** Returns the session that one at an old time becomes, whether or not it can be booked. */
@@ -169,9 +162,8 @@ record MoveDecision(
     }
 
     private void store(Stream<Successor> successors) {
-        StudioRepositories.of(tx)
+        InternalRepositories.of(tx)
                 .schedules()
-                .ifPresent(stored -> stored.replaceSuccessors(
-                        resource.id(), successors.distinct().toList()));
+                .replaceSuccessors(resource.id(), successors.distinct().toList());
     }
 }

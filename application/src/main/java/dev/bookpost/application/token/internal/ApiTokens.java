@@ -10,7 +10,7 @@ import dev.bookpost.domain.member.MemberRepository;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
-import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.token.internal.ApiToken;
 import dev.bookpost.domain.token.internal.ApiTokenNotice;
@@ -52,7 +52,10 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
                     .isEmpty()) {
                 throw wrongPassword();
             }
-            ApiTokenRepository tokens = StudioRepositories.of(tx).apiTokens().orElseThrow(Refusal::notFound);
+            if (InternalRepositories.of(tx).areStandIns()) {
+                throw Refusal.notFound();
+            }
+            ApiTokenRepository tokens = InternalRepositories.of(tx).apiTokens();
             tokens.all().stream()
                     .filter(old -> !old.isValid(token.createdAt()))
                     .forEach(old -> tokens.remove(old.id()));
@@ -96,24 +99,20 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
     /** Returns the token's owner with the token's role, or nothing if the token is unknown or has ended. */
     public Optional<Member> authenticate(String secret) {
         Instant now = clock.instant();
-        return transactions.call(tx -> StudioRepositories.of(tx).apiTokens().flatMap(tokens -> {
+        return transactions.call(tx -> {
+            ApiTokenRepository tokens = InternalRepositories.of(tx).apiTokens();
             Optional<ApiToken> found = tokens.find(Token.digest(secret)).filter(token -> token.isValid(now));
             found.filter(token -> token.lastUsedAt() == null
                             || !token.lastUsedAt().plus(USE_PRECISION).isAfter(now))
                     .ifPresent(token -> tokens.recordUse(token.id(), now));
             return found.map(token -> token.owner().withRole(token.role()));
-        }));
+        });
     }
 
     /** Returns the tokens that still work, oldest first. */
     public List<ApiToken> list(Member operator) {
         Access.toChange(operator);
-        return transactions
-                .call(tx -> StudioRepositories.of(tx)
-                        .apiTokens()
-                        .map(ApiTokenRepository::all)
-                        .orElse(List.of()))
-                .stream()
+        return transactions.call(tx -> InternalRepositories.of(tx).apiTokens().all()).stream()
                 .filter(token -> token.isValid(clock.instant()))
                 .toList();
     }
@@ -128,10 +127,7 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
 
     public void revoke(Member operator, UUID id) {
         Access.toChange(operator);
-        if (!transactions.call(tx -> StudioRepositories.of(tx)
-                .apiTokens()
-                .orElseThrow(Refusal::notFound)
-                .remove(id))) {
+        if (!transactions.call(tx -> InternalRepositories.of(tx).apiTokens().remove(id))) {
             throw Refusal.notFound();
         }
     }

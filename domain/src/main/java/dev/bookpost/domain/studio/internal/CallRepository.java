@@ -7,7 +7,6 @@ import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -102,7 +101,7 @@ public interface CallRepository {
      */
     static void follow(Transaction tx, Member member, @Nullable UUID reference, List<Change> changes) {
         if (!changes.isEmpty()) {
-            StudioRepositories.of(tx).calls().ifPresent(calls -> calls.add(member, reference, changes));
+            InternalRepositories.of(tx).calls().add(member, reference, changes);
         }
     }
 
