@@ -18,7 +18,7 @@ final class AddressVouching {
         Booking booking = event.booking();
         boolean isNewRequest = isPending(booking)
                 && switch (event) {
-                    case BookingEvent.Created created -> !locks.isHeldForAddress(booking.id());
+                    case BookingEvent.Created created -> !locks.notes().isHeldForAddress(booking.id());
                     case BookingEvent.Moved moved -> !isPending(moved.before());
                     default -> false;
                 };

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.ChangeNotes;
 import dev.bookpost.application.booking.internal.LockedBookings;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
@@ -37,17 +38,12 @@ public final class BookingLocks {
     private final Transaction tx;
     private final BookingLifecycle lifecycle;
     private final BookingFacts facts;
+    private final ChangeNotes notes = new ChangeNotes();
     private final Map<UUID, Resource> resources = new HashMap<>();
     private final Map<UUID, Optional<Member>> members = new HashMap<>();
-    private final Set<UUID> summarized = new HashSet<>();
-    private final Set<UUID> retaken = new HashSet<>();
-    private final Set<UUID> heldForAddress = new HashSet<>();
-    private final Map<UUID, UUID> chosenPasses = new HashMap<>();
     private final Set<UUID> entryIds = new HashSet<>();
-    private final Set<UUID> admitted = new HashSet<>();
     private boolean coversAllEntries;
     private @Nullable Slot lockedPeriod;
-    private String closingReason = "";
 
     BookingLocks(Transaction tx, BookingLifecycle lifecycle) {
         this.lifecycle = lifecycle;
@@ -112,18 +108,6 @@ public final class BookingLocks {
         return entryIds.isEmpty()
                 ? List.of()
                 : StudioRepositories.of(tx).waitlists().findAll(entryIds);
-    }
-
-    /** Notes that the member's next booking was found to overtake nobody, and that its waitlist entry has been removed. */
-    @Internal
-    public void markAdmitted(UUID memberId) {
-        admitted.add(memberId);
-    }
-
-    /** Whether the member was {@linkplain #markAdmitted admitted}. Each admission counts once. */
-    @Internal
-    public boolean useAdmission(UUID memberId) {
-        return admitted.remove(memberId);
     }
 
     @Internal
@@ -192,51 +176,30 @@ public final class BookingLocks {
         }
     }
 
-    void summarizeMove(UUID bookingId) {
-        summarized.add(bookingId);
+    /** Returns the arguments and notes of the change that holds these locks. */
+    @Internal
+    public ChangeNotes notes() {
+        return notes;
     }
 
     /** Whether the caller reports this booking's move in a summary, so that listeners must send no email about it. */
     public boolean isMoveSummarized(UUID bookingId) {
-        return summarized.contains(bookingId);
+        return notes.isMoveSummarized(bookingId);
     }
 
     /** Records why this transaction cancels whole sessions, for the emails to their waitlists. */
     public void setClosingReason(String reason) {
-        closingReason = reason;
+        notes.setClosingReason(reason);
     }
 
     /** Returns why this transaction cancels whole sessions, or an empty string. */
     public String closingReason() {
-        return closingReason;
-    }
-
-    /** Notes that a member with an unconfirmed address is making this booking without the help of staff. */
-    void holdForAddress(UUID bookingId) {
-        heldForAddress.add(bookingId);
-    }
-
-    boolean isHeldForAddress(UUID bookingId) {
-        return heldForAddress.contains(bookingId);
-    }
-
-    void choosePass(UUID bookingId, UUID passId) {
-        chosenPasses.put(bookingId, passId);
-    }
-
-    /** Returns the pass that the request for this new booking named. */
-    @Internal
-    public Optional<UUID> chosenPass(UUID bookingId) {
-        return Optional.ofNullable(chosenPasses.get(bookingId));
-    }
-
-    void markRetaken(UUID bookingId) {
-        retaken.add(bookingId);
+        return notes.closingReason();
     }
 
     /** Whether this transaction let the booking take over the visit of a late cancellation. */
     public boolean isRetaken(UUID bookingId) {
-        return retaken.contains(bookingId);
+        return notes.isRetaken(bookingId);
     }
 
     /** Reads the view of a booking whose resource is locked. */

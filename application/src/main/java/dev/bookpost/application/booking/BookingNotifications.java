@@ -75,7 +75,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
             when changed.notifyMember() ->
                 isApproval(changed) ? Optional.of(Change.of(Topic.APPROVED, booking)) : Change.ofEnded(booking);
             case BookingEvent.Moved moved
-            when !locks.isMoveSummarized(booking.id())
+            when !locks.notes().isMoveSummarized(booking.id())
                     && !moved.before().slot().start().equals(booking.slot().start())
                     && locks.policyAfter(event).terms().has(BookingTerms.Mark.MOVED_BY_STUDIO) ->
                 Optional.of(Change.ofMove(moved.before().slot(), booking));
@@ -123,7 +123,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
     }
 
     private void moved(BookingEvent.Moved moved, BookingLocks locks) {
-        if (!locks.isMoveSummarized(moved.booking().id())) {
+        if (!locks.notes().isMoveSummarized(moved.booking().id())) {
             withdrawApprovalRequest(locks.tx(), moved.before());
             // A pending request was never added to a calendar, so there is no old time to replace.
             announce(

@@ -19,7 +19,7 @@ record CancelAndClose(BookingLifecycle lifecycle, Slot period, String reason) {
     /** Returns how many bookings were cancelled. */
     int run(Transaction tx, Set<UUID> resourceIds) {
         BookingLocks locks = new BookingLocks(tx, lifecycle);
-        locks.setClosingReason(reason);
+        locks.notes().setClosingReason(reason);
         locks.lockResources(resourceIds.stream());
         List<Booking> affected = new ArrayList<>();
         for (UUID id : resourceIds) {

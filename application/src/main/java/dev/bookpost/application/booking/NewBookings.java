@@ -90,7 +90,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
             Booking booking =
                     new Booking(id, resource.id(), unit, member.id(), note, wish.slot(), state, request, 0, now);
             if (approvals.holdsForAddress(member, actor)) {
-                locks.holdForAddress(id);
+                locks.notes().holdForAddress(id);
             }
             if (options.singleVisit()) {
                 issueVisitIfNeeded(tx, member, resource, wish.slot());
@@ -120,7 +120,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                 .noneMatch(pass -> pass.id().equals(passId))) {
             throw new Refusal(Code.PASS_REQUIRED);
         }
-        locks.choosePass(bookingId, passId);
+        locks.notes().choosePass(bookingId, passId);
     }
 
     private BookingResult withLocks(UUID callerId, Wish wish, UUID id, Function<BookingLocks, BookingResult> work) {

@@ -207,7 +207,7 @@ public final class Seats {
                 ? BookingState.confirmed(now)
                 : BookingState.pending(Collections.min(List.of(holdUntil, slot.start())), now);
         locks.facts().mark(booking.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
-        locks.summarizeMove(booking.id());
+        locks.notes().summarizeMove(booking.id());
         return Optional.of(
                 lifecycle.apply(locks, new BookingEvent.Moved(booking, booking.movedTo(unit.getAsInt(), slot, state))));
     }
@@ -225,6 +225,6 @@ public final class Seats {
     /** Returns the visit of a locked late cancellation, without an email, because a booking is taking its seat back. */
     public void retake(Booking cancelled, UUID bookingId) {
         lifecycle.annotate(locks, cancelled, cancelled.details().asWaived());
-        locks.markRetaken(bookingId);
+        locks.notes().markRetaken(bookingId);
     }
 }

@@ -3,7 +3,8 @@
  *
  * <p>Bookings, moves, cancellations, approvals, attendance, series and waitlists use {@code Transactions.callAsWriter}, which leaves up
  * to two connections for readers ({@code LimitedTransactions}). Cancelling a whole class does not wait in that queue. The steps of a change
- * share what they have read through {@code BookingLocks.facts()}, and {@code RoundTripsTest} limits the round trips of each request.
+ * share what they have read through {@code BookingLocks.facts()}, and pass arguments to the listeners through {@code ChangeNotes}.
+ * {@code RoundTripsTest} limits the round trips of each request.
  *
  * <p>Editing a resource or moving a class can free any time, so it locks everyone who waits for a locked resource. The review of the
  * waitlists takes the wide lock only if it has something to change. If the listeners are not those of {@code StudioLifecycle}, every change

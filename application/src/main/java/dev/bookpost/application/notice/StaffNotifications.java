@@ -41,7 +41,7 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
         Booking booking = event.booking();
         boolean coveredElsewhere = event instanceof BookingEvent.Created
                 ? booking.details().seriesId() != null
-                : locks.isMoveSummarized(booking.id());
+                : locks.notes().isMoveSummarized(booking.id());
         return booking.state().status() == Status.PENDING && !booking.details().offered() && !coveredElsewhere;
     }
 

@@ -61,7 +61,7 @@ public record PassCharges() implements BookingListener {
                 && locks.facts().terms(booking.id()).has(BookingTerms.Mark.MOVED_BY_STUDIO)) {
             return details; // it stays on its pass, even past the last day
         }
-        Optional<UUID> chosen = locks.chosenPass(booking.id());
+        Optional<UUID> chosen = locks.notes().chosenPass(booking.id());
         List<Pass> covering = covering(locks.tx(), booking.memberId(), resource, booking.slot())
                 .toList();
         if (moved && covering.stream().anyMatch(pass -> pass.id().equals(details.passId()))) {
@@ -78,7 +78,7 @@ public record PassCharges() implements BookingListener {
     @Override
     public void on(BookingEvent event, BookingLocks locks) {
         Booking booking = event.booking();
-        if (locks.isRetaken(booking.id()) && booking.state().isLive()) {
+        if (locks.notes().isRetaken(booking.id()) && booking.state().isLive()) {
             locks.facts().mark(booking.id(), BookingTerms.Mark.RETAKEN);
         }
         if (event instanceof BookingEvent.StatusChanged changed

@@ -39,7 +39,7 @@ public record WaitlistPriority() implements BookingListener {
         Booking booking = event.booking();
         boolean takesSeat = event instanceof BookingEvent.Created
                 || (event instanceof BookingEvent.Moved moved && extendsBeyondOldSlot(moved));
-        if (takesSeat && !locks.useAdmission(booking.memberId())) {
+        if (takesSeat && !locks.notes().useAdmission(booking.memberId())) {
             WantedSeat seat = new WantedSeat(
                     booking.id(), booking.memberId(), locks.resource(booking.resourceId()), booking.slot());
             if (!tryClaimSeat(locks, seat, () -> locks.facts().occupancy(seat.resource(), seat.slot()), Set.of())) {
@@ -60,7 +60,7 @@ public record WaitlistPriority() implements BookingListener {
             BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy, Set<UUID> passedOver) {
         boolean isNext = tryClaimSeat(locks, WantedSeat.of(locks, request), () -> occupancy, passedOver);
         if (isNext) {
-            locks.markAdmitted(request.memberId());
+            locks.notes().markAdmitted(request.memberId());
         }
         return isNext;
     }

@@ -175,7 +175,10 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                             List.of(entry.slot()),
                             "/",
                             clock.instant())
-                    .send(locks.tx().outbox(), locks.member(entry.memberId()), locks.closingReason());
+                    .send(
+                            locks.tx().outbox(),
+                            locks.member(entry.memberId()),
+                            locks.notes().closingReason());
             CallRepository.follow(
                     locks.tx(),
                     locks.member(entry.memberId()),

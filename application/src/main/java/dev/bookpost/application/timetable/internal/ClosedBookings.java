@@ -64,7 +64,7 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
         List<Booking> bookings =
                 batch.stream().flatMap(id -> tx.bookings().find(id).stream()).toList();
         BookingLocks locks = lifecycle.lockFor(tx, bookings);
-        locks.setClosingReason(requireNonNullElse(reason, ""));
+        locks.notes().setClosingReason(requireNonNullElse(reason, ""));
         int cancelled = 0;
         for (Booking seen : bookings) {
             Booking booking = locks.lock(seen);
