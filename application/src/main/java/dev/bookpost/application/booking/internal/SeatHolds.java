@@ -21,9 +21,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Reads where a class holds seats for the bookings at its old times. Suggested moves come from the same pairs, so
- * accepting one uses the seats that were held.
+ * Works out which new sessions have seats for the members who are still booked at a class's old times.
  *
+ * <p>For example, five members are booked on Tuesday, and staff replace that session with one on Wednesday and one on
+ * Thursday. The bookings stay on Tuesday until staff move them, so both new sessions hold five seats. The email that
+ * calls off Tuesday names both, and the page for moving the bookings suggests neither. Had staff added only Wednesday,
+ * the page would suggest it.
+ *
+ * <p>A held seat is not always guaranteed. Wednesday is a {@linkplain #safeSessions safe session} for the five unless
+ *
+ * <ul>
+ *   <li>it has started or is closed;
+ *   <li>it also holds seats for another old session, such as a Monday that was dropped in the same edit; or
+ *   <li>the five, together with the bookings and holds that overlap it, exceed the capacity.
+ * </ul>
+ *
+ * <p>This class only reads. {@link ChangedSessions} stores the holds when the hours are saved, and the store's
+ * {@code HeldSeats} keeps other members from booking those seats.
+ *
+ * @param holds the pairs of an old session that has live bookings and a new session that holds seats for them
  * @param claims the seats that the live bookings need, by the start of the time in which they need them
  */
 @NullMarked
