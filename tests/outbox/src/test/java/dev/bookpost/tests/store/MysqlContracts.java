@@ -322,6 +322,11 @@ abstract class MysqlContracts {
         protected JsonNode emails(int format) throws IOException {
             return fixture("format-" + format + "-library").path("mariadb");
         }
+
+        @Override
+        protected JsonNode scriptedEmails() throws IOException {
+            return fixture("format-10-library").at("/scripted/mariadb");
+        }
     }
 
     @Nested

@@ -3,11 +3,8 @@ package dev.bookpost.tests.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.JdbcMailOutbox;
-import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.ResendResult;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.operations.ConsoleClient;
@@ -15,7 +12,6 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** The kept contents, copies and sensitive emails that version 0.9 of the library stored are intact on each database. */
@@ -56,7 +52,7 @@ abstract class ReleasedCopiesContract extends ReleasedLibraryFixture {
         List<JsonNode> undelivered = having("resendAll", all());
 
         try (JdbcMailOutbox outbox = loadAndConfigure(FORMAT).build()) {
-            sendQueue(outbox);
+            sendQueue(outbox, FORMAT);
             provider.accepted.clear();
             ConsoleClient console = showingContents(outbox);
 
@@ -66,13 +62,14 @@ abstract class ReleasedCopiesContract extends ReleasedLibraryFixture {
             assertThat(report).contains("13 copies were queued", "1 was skipped: The recipient has a newer email");
             assertThat(undelivered)
                     .hasSize(13)
-                    .allSatisfy(email -> assertThat(newCopies(outbox, email))
+                    .allSatisfy(email -> assertThat(newCopies(outbox, FORMAT, email))
                             .singleElement()
                             .satisfies(copy -> assertCopyArrives(outbox, email, copy)));
             assertThat(provider.accepted).hasSameSizeAs(undelivered);
             assertThat(having("superseded", all()))
                     .singleElement()
-                    .satisfies(email -> assertThat(newCopies(outbox, email)).isEmpty());
+                    .satisfies(email ->
+                            assertThat(newCopies(outbox, FORMAT, email)).isEmpty());
             assertThat(provider.accepted)
                     .map(accepted -> parse(accepted).getSubject())
                     .containsSubsequence(having("inOrder", undelivered).stream()
@@ -86,7 +83,7 @@ abstract class ReleasedCopiesContract extends ReleasedLibraryFixture {
     @Test
     void resending_one_email_of_version_0_9_has_the_same_outcome_as_then() throws IOException, SQLException {
         try (JdbcMailOutbox outbox = loadAndConfigure(FORMAT).build()) {
-            sendQueue(outbox);
+            sendQueue(outbox, FORMAT);
 
             assertThat(having("resend", all())).hasSize(6).allSatisfy(email -> {
                 ResendResult result = outbox.resend(status(outbox, email).id());
@@ -154,35 +151,5 @@ abstract class ReleasedCopiesContract extends ReleasedLibraryFixture {
 
     private List<JsonNode> all() throws IOException {
         return emails(FORMAT).valueStream().toList();
-    }
-
-    private void sendQueue(JdbcMailOutbox outbox) throws IOException {
-        List<JsonNode> emails = all();
-        outbox.start();
-        Eventually.until(() -> emails.stream().allMatch(email -> isIn(outbox, email, "stateAfter")));
-    }
-
-    /** Returns the emails with the same reference that version 0.9 did not store. A copy keeps its original's reference. */
-    private List<UUID> newCopies(JdbcMailOutbox outbox, JsonNode email) throws IOException {
-        List<String> released = emails(FORMAT).findValuesAsText("id");
-        return outbox.findByReference(email.path("reference").asText()).stream()
-                .map(TrackedMail::id)
-                .filter(id -> !released.contains(id.toString()))
-                .toList();
-    }
-
-    private void assertCopyArrives(JdbcMailOutbox outbox, JsonNode original, UUID copyId) throws IOException {
-        JsonNode copy = original.<ObjectNode>deepCopy().put("id", copyId.toString());
-        Eventually.until(() -> status(outbox, copy).state() == MailState.SENT);
-
-        assertReceived(copy);
-        assertThat(consolePage(outbox, copy)).contains("This email is a copy", pageOf(original));
-        assertThat(parse(received(copy)).getId())
-                .contains(copyId.toString())
-                .isNotEqualTo(original.path("messageId").asText());
-    }
-
-    private static ConsoleClient showingContents(JdbcMailOutbox outbox) {
-        return new ConsoleClient(() -> OutboxConsole.builder(outbox).showContents(true));
     }
 }

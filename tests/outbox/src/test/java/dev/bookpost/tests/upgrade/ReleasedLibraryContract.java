@@ -30,10 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tables that a released library wrote open on each database, and their emails are sent. */
-public abstract class ReleasedLibraryContract extends ReleasedCopiesContract {
+public abstract class ReleasedLibraryContract extends ReleasedLossesContract {
 
     @ParameterizedTest
-    @ValueSource(ints = {4, 5, 6, 7, 8, 9})
+    @ValueSource(ints = {4, 5, 6, 7, 8, 9, 10})
     void emails_stored_by_a_released_library_are_intact_and_are_sent(int format) throws IOException, SQLException {
         JsonNode settings = fixture("format-" + format + "-library");
         List<JsonNode> emails = emails(format).valueStream().toList();

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.schema.Scripts;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
+import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.smtp.MockProvider;
 import java.io.ByteArrayInputStream;
@@ -67,6 +70,36 @@ abstract class ReleasedLibraryFixture {
                 ? builder.keepContents(
                         Duration.parse(settings.path("keepContents").asText()))
                 : builder;
+    }
+
+    void sendQueue(JdbcMailOutbox outbox, int format) throws IOException {
+        List<JsonNode> emails = emails(format).valueStream().toList();
+        outbox.start();
+        Eventually.until(() -> emails.stream().allMatch(email -> isIn(outbox, email, "stateAfter")));
+    }
+
+    /** Returns the emails with the same reference that the release did not store. A copy keeps its original's reference. */
+    List<UUID> newCopies(JdbcMailOutbox outbox, int format, JsonNode email) throws IOException {
+        List<String> released = emails(format).findValuesAsText("id");
+        return outbox.findByReference(email.path("reference").asText()).stream()
+                .map(TrackedMail::id)
+                .filter(id -> !released.contains(id.toString()))
+                .toList();
+    }
+
+    void assertCopyArrives(JdbcMailOutbox outbox, JsonNode original, UUID copyId) throws IOException {
+        JsonNode copy = original.<ObjectNode>deepCopy().put("id", copyId.toString());
+        Eventually.until(() -> status(outbox, copy).state() == MailState.SENT);
+
+        assertReceived(copy);
+        assertThat(consolePage(outbox, copy)).contains("This email is a copy", pageOf(original));
+        assertThat(parse(received(copy)).getId())
+                .contains(copyId.toString())
+                .isNotEqualTo(original.path("messageId").asText());
+    }
+
+    static ConsoleClient showingContents(JdbcMailOutbox outbox) {
+        return new ConsoleClient(() -> OutboxConsole.builder(outbox).showContents(true));
     }
 
     static List<JsonNode> having(String field, List<JsonNode> emails) {

@@ -28,6 +28,7 @@ public enum ReleasedDatabase {
     FORMAT_7("format-7", "2026-12-31"),
     FORMAT_8("format-8", "2027-01-01"),
     FORMAT_9("format-9", "2027-01-02"),
+    FORMAT_10("format-10", "2027-01-03"),
     /** The {@code bookpost} schema of an application that uses the library of 0.3. */
     LIBRARY_3("library-3", "2026-12-25"),
     LIBRARY_4("format-4-library-postgresql", "2026-12-26"),
@@ -35,7 +36,8 @@ public enum ReleasedDatabase {
     LIBRARY_6("format-6-library-postgresql", "2026-12-30"),
     LIBRARY_7("format-7-library-postgresql", "2026-12-31"),
     LIBRARY_8("format-8-library-postgresql", "2027-01-01"),
-    LIBRARY_9("format-9-library-postgresql", "2027-01-02");
+    LIBRARY_9("format-9-library-postgresql", "2027-01-02"),
+    LIBRARY_10("format-10-library-postgresql", "2027-01-03");
 
     private static final Pattern DATE = Pattern.compile("20\\d\\d-\\d\\d-\\d\\d(?=[ T]\\d\\d:|['\"])");
 
@@ -53,16 +55,21 @@ public enum ReleasedDatabase {
     public Sql load() {
         Sql database = Sql.emptyDatabase();
         database.execute(read(".sql"));
-        if (this == FORMAT_8 || this == FORMAT_9) { // The vouched request is held for only a day.
+        if (includes(FORMAT_8)) { // The vouched request is held for only a day.
             database.execute("update booking set hold_until = now() + interval '1 day'"
                     + " where id in (select booking_id from booking_terms where address_vouched)");
         }
-        if (this == FORMAT_9) { // The link to choose a first password lasts only an hour, and so does its email.
+        if (includes(FORMAT_9)) { // The link to choose a first password lasts only an hour, and so does its email.
             database.execute("update member_token set expires_at = now() + interval '1 day' where purpose = 'RESET'");
             database.execute("update email_outbox set expires_at = now() + interval '1 day'"
                     + " where kind = 'member-password-reset'");
         }
         return database;
+    }
+
+    /** Whether this is that database of the service, or a later one. From format 7 on, each was migrated from the last. */
+    boolean includes(ReleasedDatabase earlier) {
+        return name().startsWith("FORMAT_") && compareTo(earlier) >= 0;
     }
 
     /** Keeps the original dates, which are also those in a backup of it. */

@@ -37,7 +37,7 @@ public final class ReleasedTables {
             if (connection.getMetaData().getDatabaseProductName().equals("MySQL")) {
                 // MySQL refuses the values that MariaDB dumps for the two generated columns.
                 dump = dump.replaceAll(
-                        "(?m)^(INSERT INTO `bookpost_email` .*),'(?:URGENT|BULK|SENDING|DEAD|FINISHED)',[01]((,.+)?\\);)$",
+                        "(?m)^(INSERT INTO `(?:bookpost|reviewed)_email` .*),'(?:URGENT|BULK|SENDING|DEAD|FINISHED)',[01]((,.+)?\\);)$",
                         "$1,DEFAULT,DEFAULT$2");
             }
             for (String sql : dump.strip().split(";\n")) {

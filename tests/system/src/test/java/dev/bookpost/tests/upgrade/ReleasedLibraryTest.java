@@ -22,6 +22,11 @@ class ReleasedLibraryTest {
         protected JsonNode emails(int format) throws IOException {
             return fixture("format-" + format + "-library").path("postgresql");
         }
+
+        @Override
+        protected JsonNode scriptedEmails() throws IOException {
+            return fixture("format-10-library").at("/scripted/postgresql");
+        }
     }
 
     @Nested
@@ -38,6 +43,11 @@ class ReleasedLibraryTest {
         @Override
         protected JsonNode emails(int format) throws IOException {
             return fixture("format-" + format + "-library-h2");
+        }
+
+        @Override
+        protected JsonNode scriptedEmails() throws IOException {
+            return fixture("format-10-library-h2-scripted");
         }
     }
 }
