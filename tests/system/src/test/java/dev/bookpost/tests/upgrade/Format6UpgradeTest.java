@@ -94,7 +94,12 @@ class Format6UpgradeTest {
             Browser pages = new Browser(service.operator());
 
             assertThat(pages.open("/studio/day")).contains(texts(expected.path("calls")));
-            assertThat(pages.open("/console")).contains(texts(expected.path("actions")));
+            assertThat(texts(expected.path("actions")))
+                    .hasSize(
+                            release().includes(ReleasedDatabase.FORMAT_10)
+                                    ? 0
+                                    : 5) // Newer actions have displaced them.
+                    .allMatch(pages.open("/console")::contains);
             Browser member = new Browser(service.signIn("ann@example.test", "correct-horse-9!"));
             assertThat(member.open("/bookings/" + expected.path("released").asText()))
                     .contains("was cancelled when this move was requested");

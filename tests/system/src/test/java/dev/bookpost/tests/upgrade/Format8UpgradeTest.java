@@ -61,7 +61,7 @@ class Format8UpgradeTest extends Format7UpgradeTest {
                 client.send("PATCH", "/api/studio", "{'closures': []}").status());
     }
 
-    private Client withToken(String url, String token) throws IOException {
+    Client withToken(String url, String token) throws IOException {
         return new Client(
                 url, release().expectations().at("/apiTokens/" + token).asText());
     }
@@ -85,30 +85,38 @@ class Format8UpgradeTest extends Format7UpgradeTest {
         }
     }
 
-    /** The stored hash of the request covers its times, so this test keeps the original dates and sets the clock back. */
     @Test
     void repeating_the_request_of_a_token_returns_the_same_booking() throws IOException {
         Sql database = release().loadUnshifted();
-        JsonNode expected = release().unshiftedExpectations();
-        JsonNode order = expected.path("order");
-        Instant writtenAt = Instant.parse(expected.path("writtenAt").asText());
-        Clock clock = Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), writtenAt));
-        String key = expected.path("secretKey").asText();
+        JsonNode order = release().unshiftedExpectations().path("order");
         int bookings = database.count("booking");
 
         try (Inbox inbox = new Inbox();
-                Bookpost service = Program.start(database.url(), inbox, clock, settings -> settings.secretKey = key)) {
-            Client.Answer again = Client.send(withToken("http://127.0.0.1:" + service.httpPort(), "front_desk")
-                    .request("/api/bookings")
-                    .header("Content-Type", "application/json")
-                    .header("Idempotency-Key", order.path("key").asText())
-                    .POST(BodyPublishers.ofString(order.path("request").toString())));
+                Bookpost service = startWhenWritten(database, inbox)) {
+            Client.Answer again = book(service, order.path("key").asText(), order.path("request"));
 
             assertThat(again.text("id")).isEqualTo(order.path("id").asText());
             assertThat(again.response().headers().firstValue("Idempotency-Replayed"))
                     .contains("true");
             assertThat(database.count("booking")).isEqualTo(bookings);
         }
+    }
+
+    /** The stored hash of a request covers its times, so repeating one needs the original dates and a clock that is set back. */
+    Bookpost startWhenWritten(Sql unshifted, Inbox inbox) throws IOException {
+        JsonNode expected = release().unshiftedExpectations();
+        Instant writtenAt = Instant.parse(expected.path("writtenAt").asText());
+        Clock clock = Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), writtenAt));
+        String key = expected.path("secretKey").asText();
+        return Program.start(unshifted.url(), inbox, clock, settings -> settings.secretKey = key);
+    }
+
+    Client.Answer book(Bookpost service, String idempotencyKey, JsonNode request) throws IOException {
+        return Client.send(withToken("http://127.0.0.1:" + service.httpPort(), "front_desk")
+                .request("/api/bookings")
+                .header("Content-Type", "application/json")
+                .header("Idempotency-Key", idempotencyKey)
+                .POST(BodyPublishers.ofString(request.toString())));
     }
 
     @Test
@@ -165,8 +173,13 @@ class Format8UpgradeTest extends Format7UpgradeTest {
 
     @Test
     void the_console_shows_the_test_alert_that_failed() throws Exception {
+        Sql database = release().load();
+        // The console shows only the latest actions, and later releases have added many.
+        database.execute(
+                "delete from outbox_act where at > (select at from outbox_act where exact_kind = 'ALERT_TESTED')");
+
         try (EventReceiver webhook = new EventReceiver();
-                TestService service = start(release().load(), settings -> {
+                TestService service = start(database, settings -> {
                     settings.delivery.alertWebhookUrl = webhook.url().toString();
                     settings.roles = Set.of(ProcessRole.HTTP); // so that no new alert is posted
                 })) {

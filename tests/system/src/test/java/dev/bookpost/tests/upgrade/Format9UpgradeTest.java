@@ -51,6 +51,14 @@ class Format9UpgradeTest extends Format8UpgradeTest {
         return super.start(database, change.andThen(settings -> settings.delivery.keepContents = period));
     }
 
+    int emailsWithKeptContents() {
+        return 17;
+    }
+
+    List<String> idsForResendAll() throws IOException {
+        return expected("undelivered").findValuesAsText("id");
+    }
+
     @Test
     void the_cleanup_leaves_the_kept_contents_for_their_whole_period() throws IOException {
         Sql database = release().load();
@@ -65,7 +73,7 @@ class Format9UpgradeTest extends Format8UpgradeTest {
         try (TestService service = start(database)) {
             Eventually.until(() -> database.count("email_kept where " + ended) == 0);
 
-            assertThat(others).hasSize(16).isSubsetOf(database.column(contents));
+            assertThat(others).hasSize(emailsWithKeptContents() - 1).isSubsetOf(database.column(contents));
             resend(service, expected("undelivered").get(0).path("id").asText()).expect(201);
         }
     }
@@ -147,7 +155,7 @@ class Format9UpgradeTest extends Format8UpgradeTest {
     void resend_all_delivers_exactly_the_undelivered_emails_and_ends_their_calls() throws IOException {
         Sql database = release().load();
         JsonNode undelivered = expected("undelivered");
-        List<String> released = expected("copies").findValuesAsText("copy");
+        List<String> released = database.column("select copy_id from email_copy");
         List<String> calls = texts(expected("callsEndedByResending")).stream()
                 .map(member -> "call-" + member)
                 .toList();
@@ -161,12 +169,13 @@ class Format9UpgradeTest extends Format8UpgradeTest {
             assertThat(calls).hasSize(2).allMatch(pages.open("/studio/day")::contains);
 
             String before = Browser.valueOf("before", pages.open("/console/resend"));
-            assertThat(pages.send("/console/resend", "before=" + before)).contains("6 copies were queued");
+            assertThat(pages.send("/console/resend", "before=" + before))
+                    .contains(idsForResendAll().size() + " copies were queued");
 
             assertThat(database.column("select original_id from email_copy where copy_id not in ('"
                             + String.join("', '", released) + "')"))
-                    .containsExactlyInAnyOrderElementsOf(undelivered.findValuesAsText("id"));
-            assertThat(undelivered).allSatisfy(email -> assertCopyArrives(service, database, email));
+                    .containsExactlyInAnyOrderElementsOf(idsForResendAll());
+            assertThat(undelivered).hasSize(6).allSatisfy(email -> assertCopyArrives(service, database, email));
             assertThat(pages.open("/studio/day")).doesNotContain(calls);
             assertThat(pages.open("/console/mails?state=UNDELIVERED"))
                     .contains(texts(expected("notResent")))
@@ -270,16 +279,16 @@ class Format9UpgradeTest extends Format8UpgradeTest {
         }
     }
 
-    private JsonNode expected(String field) throws IOException {
+    JsonNode expected(String field) throws IOException {
         return release().expectations().required(field);
     }
 
-    private static Client.Answer resend(TestService service, String id) {
+    static Client.Answer resend(TestService service, String id) {
         return service.operator().post("/api/outbox/" + id + "/resend", "");
     }
 
     /** Waits for an email, and returns the recipient of each message that arrived for it. */
-    private static List<String> recipientsOf(TestService service, String id) {
+    static List<String> recipientsOf(TestService service, String id) {
         awaitEmail(service, id);
         return service.emails().stream()
                 .filter(caught -> caught.mail().getId().contains(id))

@@ -2,6 +2,7 @@ package dev.bookpost.tests.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Sql;
@@ -31,7 +32,8 @@ class ReleasedBackupTest {
         "FORMAT_6, format-6-backup.gz",
         "FORMAT_7, format-7-backup.gz",
         "FORMAT_8, format-8-backup.gz",
-        "FORMAT_9, format-9-backup.gz"
+        "FORMAT_9, format-9-backup.gz",
+        "FORMAT_10, format-10-backup.gz"
     })
     void a_released_backup_restores_to_the_same_data_as_an_upgrade(ReleasedDatabase release, String file)
             throws IOException {
@@ -55,17 +57,20 @@ class ReleasedBackupTest {
                 .contains("paused");
 
         assertThat(queries).hasSizeGreaterThan(10);
-        queries.add("select (id, seq, kind, recipient, payload, dead, reason, log) from email_outbox");
+        queries.add("select (id, seq, kind, recipient, bulk, payload, dead, reason, log) from email_outbox");
         queries.add("select digest from member_token where purpose = 'UNSUBSCRIBE'");
         for (String query : queries) {
             assertThat(restored.column(query)).as(query).containsExactlyInAnyOrderElementsOf(upgraded.column(query));
         }
-        if (release == ReleasedDatabase.FORMAT_8 || release == ReleasedDatabase.FORMAT_9) {
+        if (release.includes(ReleasedDatabase.FORMAT_8)) {
             assertTokensEndAndEventsContinue(restored, upgraded);
         }
         if (release == ReleasedDatabase.FORMAT_9) { // The comparison would also pass if both had lost these rows.
             assertThat(restored.count("email_kept where payload is not null")).isEqualTo(17);
             assertThat(restored.count("email_copy")).isEqualTo(7);
+        }
+        if (release == ReleasedDatabase.FORMAT_10) {
+            assertAdditionsOfFormat10(restored);
         }
         String key = release.expectations().path("secretKey").asText();
         // The dates in the file are fixed. This email has no expiry, so it is sent in any year.
@@ -75,6 +80,21 @@ class ReleasedBackupTest {
             assertThat(service.invite("new@example.test")).isEqualTo(201);
             assertThat(restored.column("select seq from email")).doesNotHaveDuplicates();
         }
+    }
+
+    private static void assertAdditionsOfFormat10(Sql restored) throws IOException {
+        JsonNode expected = ReleasedDatabase.FORMAT_10.expectations();
+        JsonNode losses = expected.path("losses");
+
+        assertThat(restored.column("select id from email_history where dismissed_at is not null"))
+                .hasSize(5)
+                .hasSameElementsAs(ReleasedLosses.idsOf(losses.findParents("dismissed")));
+        assertThat(restored.column("select explanation from email_bounce where explanation is not null"))
+                .containsExactlyInAnyOrderElementsOf(losses.findValuesAsText("explanation"));
+        assertThat(restored.column("select copy_id from email_copy"))
+                .containsAll(ReleasedLosses.idsOf(losses.findParents("copyOf")));
+        assertThat(restored.column("select id from member where claimed"))
+                .containsAll(expected.path("claims").findValuesAsText("id"));
     }
 
     private static void assertTokensEndAndEventsContinue(Sql restored, Sql upgraded) {

@@ -79,7 +79,8 @@ class UpgradeTest {
         "FORMAT_6, 42, 16, 2",
         "FORMAT_7, 43, 17, 2",
         "FORMAT_8, 53, 18, 2",
-        "FORMAT_9, 56, 23, 2"
+        "FORMAT_9, 56, 23, 2",
+        "FORMAT_10, 69, 33, 2"
     })
     void a_database_with_studio_features_opens_with_everything_intact(
             ReleasedDatabase release, int waiting, int reminders, int suppressedReminders) throws IOException {
@@ -144,6 +145,11 @@ class UpgradeTest {
     @Test
     void the_same_is_intact_when_version_0_9_wrote_it() throws IOException {
         assertAdditionsOfFormat5(ReleasedDatabase.FORMAT_9, 5);
+    }
+
+    @Test
+    void the_same_is_intact_when_version_0_10_wrote_it() throws IOException {
+        assertAdditionsOfFormat5(ReleasedDatabase.FORMAT_10, 5);
     }
 
     private static void assertAdditionsOfFormat5(ReleasedDatabase release, int membersToCall) throws IOException {
