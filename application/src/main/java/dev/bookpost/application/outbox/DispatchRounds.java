@@ -28,11 +28,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a {@link Dispatcher} does in each round: it settles results, renews leases and claims emails for the workers. It
- * starts no thread and never waits, so a simulation can drive it. One thread runs the rounds.
+ * Keeps a {@link Dispatcher}'s workers supplied with emails, and writes their results to the database. One call of
+ * {@link #run} is a round.
  *
- * <p>A dispatcher keeps up to two batches waiting for its workers. While they finish a batch within 50 ms, it keeps
- * three and settles on a second thread, so it then uses two database connections.
+ * <p>For example, 50 emails are due, with the default batch of 20 and four workers. The first round claims 20 and puts
+ * them in the {@link SendQueue}, from which the workers take four. The second claims 20 more. The third claims nothing,
+ * because more than a batch is waiting, and any more would delay a password reset that is queued next. Each worker
+ * hands its result to {@link #add}, and a later round settles it, which means that it stores the email as sent, dead or
+ * due for a retry. Once 20 or fewer are waiting, a round claims the last ten.
+ *
+ * <p>Suppose instead that the first email finds the mail server unreachable. The next round gives the waiting emails
+ * back to the database, and none is claimed until the pause is over.
+ *
+ * <p>So a round does these things in order. It gives back the emails that cannot start, settles results, renews the
+ * leases of slow sends, reports its state for operators, wakes held emails, and claims.
+ *
+ * <p>If the workers finish a batch within 50 ms, they would run out of emails while a round settles. Up to three
+ * batches then wait instead of two, and results are written on a second thread, with a second database connection.
+ *
+ * <p>Only one thread may run rounds. The caller supplies the threads and clocks, and waits between rounds, so a
+ * simulation can drive this class.
  */
 @NullMarked
 final class DispatchRounds {
