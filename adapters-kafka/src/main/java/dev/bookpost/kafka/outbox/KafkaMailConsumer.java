@@ -7,11 +7,15 @@ import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.StreamSupport;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
@@ -29,8 +33,8 @@ public final class KafkaMailConsumer extends ForwardingGateway implements AutoCl
     private Unreachable failure;
     private long failedAt;
 
-    /** Mails that are still to be claimed, each with the lease of its publisher. */
-    private final Map<UUID, UUID> records = new HashMap<>();
+    /** Emails that are still to be claimed, in the order of publication, each with the lease of its publisher. */
+    private final Map<UUID, UUID> records = new LinkedHashMap<>();
 
     public KafkaMailConsumer(Topic topic, MailGateway relay) {
         super(relay);
@@ -56,9 +60,21 @@ public final class KafkaMailConsumer extends ForwardingGateway implements AutoCl
         if (topic.monitor.topicExists() && !failedWithin(RETRY_AFTER)) {
             exchange(hadRecords && records.isEmpty(), limit);
         }
-        return records.isEmpty() ? List.of() : outbox.lockPublished(records, limit).stream()
+        // The store would choose by age, and put an old newsletter before the reset that was published ahead of it.
+        List<UUID> ids = List.copyOf(records.keySet());
+        int first = Math.min(limit, ids.size());
+        List<Mail> locked = new ArrayList<>(lock(outbox, ids.subList(0, first), limit));
+        locked.addAll(lock(outbox, ids.subList(first, ids.size()), limit - locked.size()));
+        return locked.stream()
+                .sorted(Comparator.comparingInt(mail -> ids.indexOf(mail.id())))
                 .map(mail -> mail.with(mail.progress().waitingFor(Duration.ZERO))) // its publisher is done with it
                 .toList();
+    }
+
+    private List<Mail> lock(OutboxRepository outbox, List<UUID> ids, int limit) {
+        Map<UUID, UUID> leases = new LinkedHashMap<>();
+        ids.forEach(id -> leases.put(id, records.get(id)));
+        return ids.isEmpty() || limit == 0 ? List.of() : outbox.lockPublished(leases, limit);
     }
 
     /** A Kafka error is reported and retried later. Thrown on, it would look like a database outage. */
@@ -109,7 +125,9 @@ public final class KafkaMailConsumer extends ForwardingGateway implements AutoCl
         } else {
             consumer.pause(consumer.assignment());
         }
-        consumer.poll(Duration.ZERO).forEach(record -> records.put(record.key(), record.value()));
+        StreamSupport.stream(consumer.poll(Duration.ZERO).spliterator(), false)
+                .sorted(Comparator.comparingLong(ConsumerRecord::timestamp)) // a poll lists one partition after another
+                .forEach(record -> records.put(record.key(), record.value()));
         if (records.keySet().remove(null)) {
             log.warn("Skipped records in {} that do not refer to an email", consumer.subscription());
         }
