@@ -27,7 +27,7 @@ final class SimulatedEmail {
     final List<Try> tries = new ArrayList<>();
     int sender;
 
-    /** Copies have the same number. */
+    /** Siblings have the same number. */
     int message;
 
     boolean isBulk;

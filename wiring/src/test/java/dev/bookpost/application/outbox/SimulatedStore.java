@@ -78,6 +78,9 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
     /** How many rows were updated. */
     long writes;
 
+    /** Runs at each step of a round at which a worker's thread could act: a transaction, a query or a hold. */
+    Runnable atEachStep = () -> {};
+
     Instant pausedSince;
     boolean isDown;
     boolean refusesWrites;
@@ -205,6 +208,7 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
         if (isDown) {
             throw new IllegalStateException("The database is unavailable");
         }
+        atEachStep.run();
         skippedDomains = Set.of();
         return work.apply(this);
     }
@@ -217,6 +221,7 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
 
     @Override
     public List<Mail> lockDue(int limit) {
+        atEachStep.run();
         if (isLockedByAnother || pausedSince != null) {
             return List.of();
         }
@@ -354,6 +359,7 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
 
     @Override
     public Optional<WaitRepository> waits() {
+        atEachStep.run();
         return Optional.of(waits);
     }
 

@@ -91,6 +91,11 @@ final class Simulation {
         nodes.forEach(node -> node.wakeIn(Duration.ZERO));
     }
 
+    /** Ends the sends that are in flight, without waiting for their latency. It may be called within a round. */
+    void receiveReplies() {
+        nodes.forEach(node -> List.copyOf(node.replies).forEach(node::receive));
+    }
+
     boolean isStalled() {
         return nodes.stream().anyMatch(node -> node.rounds.schedule().isStalled());
     }
@@ -223,6 +228,7 @@ final class Simulation {
         private final DispatchRounds rounds;
         private final boolean isConsumer;
         private final Map<ProviderLane, Integer> sending = new HashMap<>();
+        private final List<Runnable> replies = new ArrayList<>();
         private long nextRound = Long.MAX_VALUE;
         private long nextTurn = Long.MAX_VALUE;
         private long busyUntil;
@@ -340,14 +346,22 @@ final class Simulation {
             sendingDispatcher = number;
             Supplier<List<SendResult>> results = transmit(lane.send(), email);
             sending.merge(lane, 1, Integer::sum);
-            in(latestLatency, () -> {
+            Runnable reply = () -> {
                 sending.merge(lane, -1, Integer::sum);
                 finish(lane, results.get());
                 startSends();
-            });
+            };
+            replies.add(reply);
+            in(latestLatency, () -> receive(reply));
         }
 
-        /** A single email is judged when its reply arrives, and combined copies at once. */
+        private void receive(Runnable reply) {
+            if (replies.remove(reply)) {
+                reply.run();
+            }
+        }
+
+        /** A single email is judged when its reply arrives, and combined siblings at once. */
         private static Supplier<List<SendResult>> transmit(SendEmailUseCase send, ClaimedEmail email) {
             if (email.withSiblings().size() > 1) {
                 List<SendResult> results = send.sendWithSiblings(email);

@@ -104,7 +104,7 @@ public abstract class OutageContract extends WaitContract {
     }
 
     @Test
-    void the_copies_of_one_refused_message_die_after_three_attempts() {
+    void the_siblings_of_one_refused_message_die_after_three_attempts() {
         smtp.answer("DOT", "554 Glorp");
         use(sendingTo(urlOf(smtp)).fallbackUrl(urlOf(fallback)));
         commit(welcome(ANN)
@@ -205,12 +205,21 @@ public abstract class OutageContract extends WaitContract {
         assertSent(lone);
     }
 
+    /**
+     * No email returns by its own timer, so the order of events is always the same: all are held, the quota is freed,
+     * and one reset probes. {@code RecoveryOrderSimulationTest} covers emails that are claimed during the probe.
+     */
     @Test
     protected void resets_take_freed_quota_before_a_newsletter() {
         AtomicInteger free = new AtomicInteger();
-        queueNewsletterAndResetsWithoutQuota(free);
+        List<UUID> waiting = queueNewsletterAndResetsWithoutQuota(free);
+        waiting.forEach(id -> Eventually.within(PATIENCE, () -> database.prolongHold(id)));
 
         free.set(3);
+        database.store.call(tx -> {
+            tx.waits().orElseThrow().wake(waiting.getLast());
+            return true;
+        });
 
         Eventually.within(PATIENCE, () -> smtp.accepted.size() == 3);
         assertThat(smtp.recipients()).allMatch(recipient -> recipient.endsWith("@mail.example"));

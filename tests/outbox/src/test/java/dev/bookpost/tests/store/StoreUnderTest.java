@@ -9,6 +9,9 @@ import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import dev.bookpost.tests.jdbc.Jdbc;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -229,6 +232,20 @@ public final class StoreUnderTest implements AutoCloseable {
         String table = isPostgres ? "bookpost.email_outbox" : "bookpost_email";
         String amount = isPostgres ? "interval '" + time + "'" : String.valueOf(TimeUnit.MICROSECONDS.convert(time));
         Jdbc.query(pool, "update " + table + " set " + column + " = " + column + " - " + amount);
+    }
+
+    /** Lets an email sleep an hour longer if it is held at this moment, and returns whether it is. */
+    public boolean prolongHold(UUID id) {
+        String later = isPostgres
+                ? "bookpost.email_outbox set next_attempt_at = next_attempt_at + interval '1 hour'"
+                : "bookpost_email set next_attempt_at = next_attempt_at + " + TimeUnit.HOURS.toMicros(1);
+        String sql = "update " + later + " where id = '" + id + "' and state = 'PENDING' and wait_party >= 0";
+        try (Connection connection = pool.getConnection();
+                Statement statement = connection.createStatement()) {
+            return statement.executeUpdate(sql) == 1;
+        } catch (SQLException e) {
+            throw new IllegalStateException(sql, e);
+        }
     }
 
     /** Adds up to 10,000 sent emails. The SQL of the recipient may use {@code n}, which counts from zero. */

@@ -120,16 +120,22 @@ public final class ProviderAssignments {
             }
             return putBack(mail, wait, outbox.waits().isPresent());
         }
+        // This follows the placement, because the breakers may have closed just before that.
+        if (held.hasUrgentToWake() && positions.of(mail).isBulk()) {
+            return mail.with(mail.progress().waitingFor(Duration.ZERO));
+        }
         Assignment next = hasRecords ? next(mail, before, placement.route()) : before;
-        boolean isMoved = mail.progress().uncertain() && !next.equals(before);
-        chosen.put(
-                mail.id(),
-                new Choice(next, isMoved ? before : null, isRepeatDeduplicated(mail, before, placement.route())));
+        chosen.put(mail.id(), choiceOf(mail, before, next, placement.route()));
         // A first attempt without a fallback needs no record, so it costs no extra statement.
         if (!next.equals(stored) && (routes.size() > 1 || wasAttempted(mail))) {
             changed.put(mail.id(), next);
         }
         return mail;
+    }
+
+    private static Choice choiceOf(Mail mail, Assignment before, Assignment next, Route route) {
+        boolean isMoved = mail.progress().uncertain() && !next.equals(before);
+        return new Choice(next, isMoved ? before : null, isRepeatDeduplicated(mail, before, route));
     }
 
     private Mail putBack(Mail mail, Decision.Wait wait, boolean canBeWoken) {

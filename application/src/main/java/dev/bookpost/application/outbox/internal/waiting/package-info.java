@@ -22,7 +22,8 @@
  *
  * <p>{@link HeldEmails} is the entry point. When an email is held, it asks the party's {@link SleepSchedule} how long
  * to put it back. When a probe is accepted, it adds the party to {@link WakeRequests}, and wakes one batch before each
- * claim. {@link Parties} is a range of party numbers, so that one query can wake many parties.
+ * claim. Until the urgent emails are awake, a claim puts back any bulk ones. {@link Parties} is a range of party
+ * numbers, so that one query can wake many parties.
  *
  * <p>For example, ten emails are held for a quota, and the next probe is in a minute. Three are put back for that
  * minute, and the other seven for 6, 11, 16 ... minutes. When a probe is accepted, the nine that remain are woken and

@@ -1,0 +1,111 @@
+package dev.bookpost.application.outbox;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.application.outbox.InjectedFault.Stage;
+import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.WaitRepository;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A worker can learn at any step of a round that its probe was accepted. Held urgent emails must still go first. */
+class RecoveryOrderSimulationTest extends SimulationFixture {
+    private static final String QUOTA = "550 5.4.5 Daily user sending limit exceeded";
+    private static final int RESETS = 5;
+
+    /** More than the round has. A reply that is later than its last step arrives between two rounds. */
+    private static final int STEPS = 12;
+
+    private final List<SimulatedEmail> newsletter = enqueue(20);
+    private final List<SimulatedEmail> resets = enqueue(RESETS, i -> ofSeconds(2));
+
+    static Stream<Arguments> failuresAndSteps() {
+        return IntStream.range(0, STEPS)
+                .boxed()
+                .flatMap(step -> Stream.of(
+                        Arguments.of(Stage.RCPT, QUOTA, step),
+                        Arguments.of(Stage.MESSAGE, QUOTA, step),
+                        Arguments.of(Stage.MAIL, "550 Sender blocked", step),
+                        Arguments.of(Stage.MESSAGE, "454 Throttling failure", step)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failuresAndSteps")
+    void a_newsletter_that_is_claimed_as_the_probe_is_accepted_does_not_overtake(Stage stage, String reply, int step) {
+        acceptProbeWhileClaiming(newsletter.subList(0, 3), stage, reply, step);
+
+        assertThat(resets).allMatch(email -> email.state() == MailState.SENT);
+    }
+
+    @ParameterizedTest
+    @MethodSource("failuresAndSteps")
+    void resets_that_are_held_as_the_probe_is_accepted_are_still_woken_first(Stage stage, String reply, int step) {
+        acceptProbeWhileClaiming(resets, stage, reply, step);
+
+        assertThat(resets).allMatch(email -> email.state() == MailState.SENT);
+    }
+
+    @Test
+    void bulk_emails_wait_until_the_last_batch_of_urgent_ones_is_woken() {
+        resets.forEach(simulation.store::add);
+        WaitRepository waits = simulation.store.waits().orElseThrow();
+        waits.save(
+                resets.stream()
+                        .map(email -> email.stored.with(email.stored.progress().waitingFor(ofMinutes(5))))
+                        .toList(),
+                new WaitRepository.Wait("QUOTA", HeldEmails.partyOf("", false)));
+        HeldEmails held = new HeldEmails();
+
+        held.wakeNext(simulation.store, RESETS - 1, 0);
+        assertThat(held.hasUrgentToWake()).isTrue();
+
+        held.wakeNext(simulation.store, RESETS - 1, 0);
+        assertThat(held.hasUrgentToWake()).isFalse();
+    }
+
+    /**
+     * Refuses every email for ten minutes, and then accepts only as many as there are resets. While the first of those
+     * is in flight, the given emails become due, and its reply arrives at this step of the round that claims them.
+     */
+    private void acceptProbeWhileClaiming(List<SimulatedEmail> due, Stage stage, String reply, int step) {
+        DispatcherSettings usual = simulation.settings;
+        simulation.settings =
+                new DispatcherSettings(1, usual.batch(), usual.poll(), usual.sendDeadline(), usual.margin());
+        newsletter.forEach(email -> email.isBulk = true);
+        AtomicInteger free = new AtomicInteger();
+        simulation.at(ofMinutes(10), () -> free.set(RESETS));
+        var refuse = InjectedFault.outage(stage, reply, InjectedFault.FOREVER).behaviour(new Random(1));
+        simulation.primary.behaviour = (email, now) -> {
+            int places = free.getAndUpdate(n -> Math.max(0, n - 1));
+            if (places == RESETS) {
+                simulation.at(now.plus(ofMillis(5)), () -> claimWithReplyAt(step, due));
+            }
+            return places > 0 ? SimulatedProvider.ACCEPT : refuse.apply(email, now);
+        };
+
+        simulation.run(ofMinutes(13));
+    }
+
+    private void claimWithReplyAt(int step, List<SimulatedEmail> due) {
+        WaitRepository waits = simulation.store.waits().orElseThrow();
+        due.forEach(email -> waits.wake(email.id));
+        AtomicInteger steps = new AtomicInteger();
+        simulation.store.atEachStep = () -> {
+            if (steps.getAndIncrement() == step) {
+                simulation.receiveReplies();
+            }
+        };
+        simulation.poll();
+    }
+}
