@@ -171,12 +171,12 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .where(EMAIL.GROUP_KEY.eq(EMAIL_OUTBOX.GROUP_KEY))
                 .and(EMAIL.SEQ.gt(EMAIL_OUTBOX.SEQ))
                 .andNot(isCopy));
-        Condition isSuppressed = filter.reason() == Reason.NO_SUCH_ADDRESS ? falseCondition() : exists(selectOne()
+        Condition isSuppressed = exists(selectOne()
                 .from(EMAIL_SUPPRESSION)
                 .where(EMAIL_SUPPRESSION.RECIPIENT.eq(EMAIL_OUTBOX.RECIPIENT)));
-        var rows = db.select(
-                        EMAIL_OUTBOX.ID, EMAIL_OUTBOX.SEQ, EMAIL_OUTBOX.EXPIRES_AT, currentInstant(),
-                        field(EMAIL_OUTBOX.GROUP_KEY.isNotNull().and(isSuperseded)), field(isSuppressed), EMAIL_OUTBOX.GROUP_KEY)
+        List<RequeueRule.Facts> found = db.select(
+                        EMAIL_OUTBOX.ID, EMAIL_OUTBOX.SEQ, EMAIL_OUTBOX.EXPIRES_AT, currentInstant(), EMAIL_OUTBOX.GROUP_KEY,
+                        field(EMAIL_OUTBOX.GROUP_KEY.isNotNull().and(isSuperseded)), field(isSuppressed))
                 .from(EMAIL_OUTBOX)
                 .where(IS_DEAD)
                 .and(matches(filter.mails(), EMAIL_OUTBOX))
@@ -186,12 +186,9 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .and(EMAIL_OUTBOX.SEQ.gt(afterSeq))
                 .orderBy(EMAIL_OUTBOX.SEQ)
                 .limit(limit)
-                .fetch();
-        Set<UUID> free = JooqOutboxStore.FLOODS.followedOnlyByStopped(
-                db, rows.stream().filter(row -> row.value5()).map(row -> row.value1()).toList(), EMAIL_OUTBOX, isCopy);
-        return rows.map(mapping((id, seq, expiresAt, now, superseded, suppressed, group) ->
-                new DeadMail(id, seq, RequeueRule.objection(
-                        expiresAt, now, (superseded && !free.contains(id)) || RequeueRule.hasLeftGroup(group), suppressed))));
+                .fetch(mapping(RequeueRule.Facts::new));
+        return RequeueRule.judge(found, filter, new JooqLossRepository(db),
+                ids -> JooqOutboxStore.FLOODS.followedOnlyByStopped(db, ids, EMAIL_OUTBOX, isCopy));
     }
 
     @Override

@@ -13,7 +13,7 @@ public enum ActionResult {
     WRONG_STATE,
     /** The time after which the email must not be sent has passed. */
     EXPIRED,
-    /** Its group has a later email, which it must not follow. */
+    /** Its group has a later email, which it must not follow, or a later copy has replaced it. */
     SUPERSEDED,
     /** Its address is suppressed. Lift the suppression first. */
     SUPPRESSED

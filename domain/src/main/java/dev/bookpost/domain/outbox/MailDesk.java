@@ -54,7 +54,7 @@ public interface MailDesk {
      */
     record DeadFilter(Filter mails, Collection<UUID> ids, Reason reason, Instant deadBefore) {}
 
-    /** Why a dead mail cannot be requeued. Superseded: a later mail of its group exists, finished or not. */
+    /** Why a dead mail cannot be requeued. Superseded: a later mail of its group exists, finished or not, or a later copy has replaced it. */
     enum Objection { EXPIRED, SUPERSEDED, SUPPRESSED }
 
     record DeadMail(UUID id, long seq, Optional<Objection> objection) {}

@@ -159,7 +159,7 @@ public record EmailPage(
      * nothing has to be asked or done first.
      */
     public Optional<String> requeueAction() {
-        if (email.mail().state() != MailState.DEAD || email.loss().isRepaired()) {
+        if (email.mail().state() != MailState.DEAD) {
             return Optional.empty();
         }
         boolean isSimpleToUnblock = suppression == null || !(suppression.isListed() || suppression.hasComplained());

@@ -132,6 +132,40 @@ class StudioResendTest {
         assertThat(deliver()).map(Mail::kind).containsExactly("booking-cancelled");
     }
 
+    /** Returns a copy that died after a later one had been queued. It has no group, because that alone would stop a requeue. */
+    private String replacedCopy() {
+        book();
+        UUID original = deliverAndBounce(BounceType.SOFT);
+        String replaced = resend(OWNER, original).expect(201).text("id");
+        resend(OWNER, original).expect(201);
+        STUDIO.db.execute(
+                "update email_outbox set dead = true, reason = 'REFUSED', group_key = null where id = ?::uuid", replaced);
+        return replaced;
+    }
+
+    @Test
+    void the_api_refuses_to_requeue_a_replaced_copy() {
+        Client.Answer answer = OWNER.post("/api/outbox/" + replacedCopy() + "/requeue", "");
+
+        assertThat(answer.expect(409).json().at("/errors/0/message").asText()).contains("newer copy");
+        assertThat(deliver()).hasSize(1);
+    }
+
+    @Test
+    void the_command_refuses_to_requeue_a_replaced_copy() {
+        Cli command = Cli.on(STUDIO.pool.getJdbcUrl(), "outbox", "requeue", replacedCopy());
+
+        assertThat(command.failed(1)).contains("newer copy");
+        assertThat(deliver()).hasSize(1);
+    }
+
+    @Test
+    void the_console_refuses_to_requeue_a_replaced_copy() {
+        assertThat(STUDIO.operator.submit("/console/mails/" + replacedCopy(), "do=requeue"))
+                .contains("newer copy");
+        assertThat(deliver()).hasSize(1);
+    }
+
     @Test
     void a_series_is_resent_until_one_of_its_dates_changes() {
         OWNER.post("/api/series", request(room, member, 9, ", 'weeks': 3")).expect(201);

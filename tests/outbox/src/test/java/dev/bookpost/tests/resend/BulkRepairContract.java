@@ -3,13 +3,18 @@ package dev.bookpost.tests.resend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.internal.resend.CopyRequest;
+import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.outbox.EmailFilter;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.spring.internal.actuator.MailOutboxEndpoint;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.bounces.DeliveryReports;
 import dev.bookpost.tests.operations.ConsoleClient;
@@ -21,12 +26,14 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 /** An action on many dead or undelivered emails takes only what the operator saw, and delays nothing urgent, on every database. */
 abstract class BulkRepairContract extends OpenLossContract {
@@ -129,6 +136,63 @@ abstract class BulkRepairContract extends OpenLossContract {
         assertThat(console.page("/mails/" + diesLater))
                 .contains("mails/" + last)
                 .doesNotContain("value=\"requeue\"");
+    }
+
+    /** Returns a copy that died after a later one had been queued. */
+    private UUID replacedCopy() {
+        UUID original = bounced(welcome(ANN));
+        UUID replaced = outbox.resend(original).id();
+        outbox.resend(original);
+        return die(replaced);
+    }
+
+    @Test
+    void the_library_refuses_a_replaced_copy() {
+        UUID replaced = replacedCopy();
+
+        assertThat(outbox.tryRequeue(replaced)).isEqualTo(ActionResult.SUPERSEDED);
+        assertThat(outbox.requeue(replaced)).isFalse();
+        assertThat(outbox.requeueAll(EmailFilter.all(), null, false).skipped())
+                .isEqualTo(Map.of(ActionResult.SUPERSEDED, 1));
+        assertThat(deliver()).hasSize(1);
+    }
+
+    @Test
+    void actuator_refuses_a_replaced_copy() {
+        String id = replacedCopy().toString();
+        MailOutboxEndpoint endpoint = new MailOutboxEndpoint(
+                new StaticListableBeanFactory(Map.of("outbox", outbox)).getBeanProvider(JdbcMailOutbox.class));
+
+        assertThat(endpoint.act("requeue", id, null, null, null, null, null, null, null, null, null, null, null, null, null))
+                .isEqualTo(Map.of("done", false, "reason", ActionResult.SUPERSEDED));
+        assertThat(deliver()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"do=requeue", "do=lift"})
+    void the_console_refuses_a_replaced_copy(String form) {
+        assertThat(console.post("/mails/" + replacedCopy(), form).status()).isEqualTo(409);
+        assertThat(deliver()).hasSize(1);
+    }
+
+    @Test
+    void the_desk_does_not_count_a_replaced_copy_as_requeueable() {
+        replacedCopy();
+        MailDesk.DeadFilter all = new MailDesk.DeadFilter(MailDesk.Filter.ANY, null, null, null);
+
+        MailDesk.DeadCount count = ((OperatorStore) database.store).manage(desk -> desk.countDead(all));
+
+        assertThat(count).isEqualTo(new MailDesk.DeadCount(1, Map.of(MailDesk.Objection.SUPERSEDED, 1)));
+    }
+
+    @Test
+    void a_dead_copy_can_be_requeued_once_the_later_copy_is_discarded() {
+        UUID replaced = replacedCopy();
+
+        outbox.discard(losses.listed("?state=WAITING").getFirst());
+
+        assertThat(outbox.tryRequeue(replaced)).isEqualTo(ActionResult.DONE);
+        assertThat(deliver()).hasSize(1);
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.Email;
 import java.util.Collection;
@@ -15,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -22,7 +22,6 @@ import org.jooq.Records;
 import org.jooq.SortOrder;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Finds and requeues dead emails, inside an open transaction. */
 @NullMarked
@@ -34,50 +33,37 @@ record DeadEmails(DSLContext db) {
         Condition also = DSL.and(
                 EMAIL.SEQ.gt(afterSeq),
                 filter.deadBefore() == null ? DSL.noCondition() : EMAIL.NEXT_ATTEMPT_AT.lt(filter.deadBefore()));
-        List<UUID> ids = filter.ids() == null ? search.first(also, SortOrder.ASC, limit) : List.copyOf(filter.ids());
-        return Sql.batches(ids).stream()
-                .flatMap(batch -> judge(EMAIL.ID.in(batch).and(search.matches()).and(also), filter.reason()).stream())
-                .distinct()
-                .sorted(Comparator.comparingLong(DeadMail::seq))
+        List<UUID> ids = filter.ids() == null ? search.first(also, SortOrder.ASC, limit) : List.copyOf(Set.copyOf(filter.ids()));
+        List<RequeueRule.Facts> found = Sql.batches(ids).stream()
+                .flatMap(batch -> factsOf(EMAIL.ID.in(batch).and(search.matches()).and(also)).stream())
+                .sorted(Comparator.comparingLong(RequeueRule.Facts::seq))
                 .limit(limit)
                 .toList();
+        return RequeueRule.judge(found, filter, new MysqlLossRepository(db), this::followedOnlyByStopped);
     }
 
-    private List<DeadMail> judge(Condition byKey, @Nullable Reason askedFor) {
+    private Set<UUID> followedOnlyByStopped(List<UUID> ids) {
+        Email dead = EMAIL.as("stopped");
+        return Sql.batches(ids).stream()
+                .flatMap(batch -> MysqlOutboxStore.floods(EMAIL).followedOnlyByStopped(db, batch, dead, isCopy(dead)).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private List<RequeueRule.Facts> factsOf(Condition byKey) {
         Condition hasLaterEmail =
                 lastSeqInGroup(true).gt(EMAIL.SEQ).or(lastSeqInGroup(false).gt(EMAIL.SEQ));
-        Condition isSuppressed = askedFor == Reason.NO_SUCH_ADDRESS
-                ? DSL.falseCondition()
-                : DSL.exists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)));
-        var rows = db.select(
+        Condition isSuppressed = DSL.exists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)));
+        return db.select(
                         EMAIL.ID,
                         EMAIL.SEQ,
                         EMAIL.EXPIRES_AT,
                         Sql.NOW,
+                        EMAIL.GROUP_KEY,
                         DSL.field(hasLaterEmail),
-                        DSL.field(isSuppressed),
-                        EMAIL.GROUP_KEY)
+                        DSL.field(isSuppressed))
                 .from(Sql.byKey(db, EMAIL))
                 .where(byKey)
-                .fetch();
-        Email dead = EMAIL.as("stopped");
-        Set<UUID> free = MysqlOutboxStore.floods(EMAIL)
-                .followedOnlyByStopped(
-                        db,
-                        rows.stream()
-                                .filter(row -> row.value5())
-                                .map(row -> row.value1())
-                                .toList(),
-                        dead,
-                        isCopy(dead));
-        return rows.map(Records.mapping((id, seq, expiresAt, now, superseded, suppressed, group) -> new DeadMail(
-                id,
-                seq,
-                RequeueRule.objection(
-                        expiresAt,
-                        now,
-                        (superseded && !free.contains(id)) || RequeueRule.hasLeftGroup(group),
-                        suppressed))));
+                .fetch(Records.mapping(RequeueRule.Facts::new));
     }
 
     /**

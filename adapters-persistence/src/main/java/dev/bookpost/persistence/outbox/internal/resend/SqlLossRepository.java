@@ -16,6 +16,7 @@ import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -106,6 +107,16 @@ public abstract class SqlLossRepository implements LossRepository {
     @Override
     public Map<UUID, LossStatus> statusOf(Collection<UUID> ids) {
         return ids.isEmpty() ? Map.of() : new LossStatusQuery(db, tables, hasLinks()).run(ids);
+    }
+
+    @Override
+    public Set<UUID> repairedAmong(List<UUID> ids) {
+        Map<UUID, LossStatus> statuses = new HashMap<>();
+        for (int start = 0; start < ids.size() && hasLinks(); start += IDS_PER_STATEMENT) {
+            statuses.putAll(statusOf(ids.subList(start, Math.min(start + IDS_PER_STATEMENT, ids.size()))));
+        }
+        statuses.values().removeIf(status -> !status.isRepaired());
+        return statuses.keySet();
     }
 
     /** A user who may not read the links has made no copies. An instance serves one query, so it asks once. */

@@ -10,7 +10,6 @@ import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -125,28 +124,12 @@ public record DeadBatches(
     }
 
     private SequencedMap<UUID, ActionResult> judge(MailDesk desk, List<DeadMail> batch, boolean requeues) {
+        List<DeadMail> emails = batch.stream().filter(mail -> mail.seq() <= upToSeq).toList();
         SequencedMap<UUID, ActionResult> results = new LinkedHashMap<>();
-        batch.stream()
-                .filter(mail -> mail.seq() <= upToSeq)
-                .forEach(mail -> results.put(
-                        mail.id(),
-                        mail.objection()
-                                .filter(any -> requeues)
-                                .map(RequeueRule::resultOf)
-                                .orElse(ActionResult.DONE)));
+        emails.forEach(mail -> results.put(mail.id(), ActionResult.DONE));
         List<UUID> ids = List.copyOf(results.keySet());
-        if (requeues) { // a copy can die after a later one has taken its place
-            desk.losses()
-                    .ifPresent(losses -> losses.statusOf(ids).forEach((id, status) -> {
-                        if (status.isRepaired()) {
-                            results.put(id, ActionResult.SUPERSEDED);
-                        }
-                    }));
-        }
-        // Resending for another cause must not release a flood.
-        if (requeues && !isPicked && filter.reason() != RecipientLimit.REASON) {
-            desk.findDead(new DeadFilter(MailDesk.Filter.ANY, ids, RecipientLimit.REASON, null), 0, Operations.BATCH)
-                    .forEach(mail -> results.put(mail.id(), ActionResult.WRONG_STATE));
+        if (requeues) {
+            results.putAll(RequeueRule.skippedInBulk(desk, emails, filter, isPicked));
         }
         if (enqueuedBefore != null) {
             MailDesk.Filter tooLate = new MailDesk.Filter(null, null, null, enqueuedBefore);

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.health.OpenLosses;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
+import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +57,7 @@ public record LossQueries(DeskTransactions transactions) {
 
     /** Returns why the email cannot be requeued, if it is dead and cannot. */
     public Optional<MailDesk.Objection> objectionToRequeue(UUID id) {
-        MailDesk.DeadFilter one = new MailDesk.DeadFilter(MailDesk.Filter.ANY, List.of(id), null, null);
-        return transactions.manage(desk -> desk.findDead(one, 0, 1)).stream()
-                .flatMap(dead -> dead.objection().stream())
-                .findAny();
+        return transactions.manage(desk -> RequeueRule.objectionTo(desk, id));
     }
 
     /** Returns the emails that expired after this time. Some may still be queued, because no process has ended them yet. */

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
+import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -93,11 +94,7 @@ public record ResendInfo(
     private static Related related(Copier copier, Lineage lineage) {
         TrackedMail email = lineage.email();
         boolean blocksRequeue = email.state() == MailState.DEAD
-                && copier
-                        .desk()
-                        .findDead(new MailDesk.DeadFilter(MailDesk.Filter.ANY, List.of(email.id()), null, null), 0, 1)
-                        .stream()
-                        .anyMatch(dead -> dead.objection().equals(Optional.of(MailDesk.Objection.SUPERSEDED)));
+                && RequeueRule.objectionTo(copier.desk(), email.id()).orElse(null) == MailDesk.Objection.SUPERSEDED;
         List<UUID> copyIds = copier.copiesOf(lineage);
         return new Related(
                 lineage.originalId().orElse(null),

@@ -18,6 +18,9 @@ public interface LossRepository {
     /** Returns the status of those of the emails that exist. */
     Map<UUID, LossStatus> statusOf(Collection<UUID> ids);
 
+    /** Returns those of the emails that are {@linkplain LossStatus#isRepaired repaired}. It is cheap while there are no copies. */
+    Set<UUID> repairedAmong(List<UUID> ids);
+
     /** Reads a limited number of the emails after one sequence number, and finds those that bounced or were skipped, open or not. */
     Window nextUndelivered(long afterSeq, long upToSeq);
 

@@ -2,42 +2,119 @@ package dev.bookpost.domain.outbox.internal.rules;
 
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
+import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.MailDesk.Objection;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a dead email can be requeued. Each store only supplies the facts. */
+/**
+ * Decides whether a dead email can be requeued. The stores only supply the facts, and pages and actions only read the result.
+ *
+ * <p>Suppose that an operator queues two copies of Ann's bounced receipt. The second is sent, and then the first dies. Requeueing
+ * it would give Ann two receipts, so it is superseded. So is a confirmation that died before the cancellation in its group was
+ * enqueued. An email is also refused if it has expired, or if its address is suppressed.
+ */
 @NullMarked
 public final class RequeueRule {
-
     /** Starts the name of a group that resent emails were given, because their own had a later email that was not due. */
     public static final String RESENT_GROUP = "bookpost-resent:";
 
+    /**
+     * What a store's query finds about one dead email.
+     *
+     * @param hasLaterEmail whether its group has a later email. The same message to another recipient does not count
+     */
+    public record Facts(
+            UUID id,
+            long seq,
+            @Nullable Instant expiresAt,
+            Instant now,
+            @Nullable String group,
+            boolean hasLaterEmail,
+            boolean isSuppressed) {}
+
     private RequeueRule() {}
 
-    /** Whether an email has left its group in that way. It counts as having a later email, although its new group shows none. */
-    public static boolean hasLeftGroup(@Nullable String group) {
+    /**
+     * Gives each email its objection, for {@link MailDesk#findDead}.
+     *
+     * @param filter an operator who selects {@code NO_SUCH_ADDRESS} says that the addresses exist, so none counts as suppressed
+     * @param followedOnlyByStopped returns those of the emails whose later ones are, like them, over the limit per recipient
+     */
+    public static List<DeadMail> judge(
+            List<Facts> emails,
+            DeadFilter filter,
+            LossRepository losses,
+            Function<List<UUID>, Set<UUID>> followedOnlyByStopped) {
+        List<UUID> followed = emails.stream().filter(Facts::hasLaterEmail).map(Facts::id).toList();
+        Set<UUID> superseded = new HashSet<>(followed);
+        superseded.removeAll(followedOnlyByStopped.apply(followed));
+        superseded.addAll(losses.repairedAmong(emails.stream().map(Facts::id).toList()));
+        return emails.stream()
+                .map(email -> new DeadMail(
+                        email.id(),
+                        email.seq(),
+                        objection(
+                                email.expiresAt(),
+                                email.now(),
+                                superseded.contains(email.id()) || hasLeftGroup(email.group()),
+                                email.isSuppressed() && filter.reason() != Reason.NO_SUCH_ADDRESS)))
+                .toList();
+    }
+
+    /** A copy that was given a {@link #RESENT_GROUP} has a later email, although its new group shows none. */
+    private static boolean hasLeftGroup(@Nullable String group) {
         return group != null && group.startsWith(RESENT_GROUP);
     }
 
-    /**
-     * Returns why it cannot, or nothing if it can.
-     *
-     * @param hasLaterEmail whether its group has a later email. A copy of it to another recipient does not count
-     */
+    /** Returns the first objection that applies. A store without copies or a limit per recipient needs only this. */
     public static Optional<Objection> objection(
-            @Nullable Instant expiresAt, Instant now, boolean hasLaterEmail, boolean isSuppressed) {
+            @Nullable Instant expiresAt, Instant now, boolean isSuperseded, boolean isSuppressed) {
         if (expiresAt != null && expiresAt.isBefore(now)) {
             return Optional.of(Objection.EXPIRED);
         }
-        if (hasLaterEmail) {
+        if (isSuperseded) {
             return Optional.of(Objection.SUPERSEDED);
         }
         return isSuppressed ? Optional.of(Objection.SUPPRESSED) : Optional.empty();
+    }
+
+    /** Returns why the email cannot be requeued, if it is dead and cannot. */
+    public static Optional<Objection> objectionTo(MailDesk desk, UUID id) {
+        return desk.findDead(new DeadFilter(MailDesk.Filter.ANY, List.of(id), null, null), 0, 1).stream()
+                .flatMap(dead -> dead.objection().stream())
+                .findAny();
+    }
+
+    /**
+     * Returns the emails that a bulk action must skip, and why. It also skips those that are over the limit per recipient, unless the
+     * operator chose exactly them: resending for another cause must not release a flood.
+     *
+     * @param emails those that the filter found
+     * @param isPicked whether the operator chose each email
+     */
+    public static Map<UUID, ActionResult> skippedInBulk(
+            MailDesk desk, List<DeadMail> emails, DeadFilter filter, boolean isPicked) {
+        Map<UUID, ActionResult> skipped = new HashMap<>();
+        emails.forEach(email -> email.objection().ifPresent(why -> skipped.put(email.id(), resultOf(why))));
+        if (!emails.isEmpty() && !isPicked && filter.reason() != RecipientLimit.REASON) {
+            List<UUID> ids = emails.stream().map(DeadMail::id).toList();
+            desk.findDead(new DeadFilter(MailDesk.Filter.ANY, ids, RecipientLimit.REASON, null), 0, ids.size())
+                    .forEach(email -> skipped.put(email.id(), ActionResult.WRONG_STATE));
+        }
+        return skipped;
     }
 
     /**
@@ -46,11 +123,9 @@ public final class RequeueRule {
      * @param liftsSuppression whether the operator has confirmed that the address exists
      */
     public static ActionResult requeue(MailDesk desk, UUID id, boolean liftsSuppression, String operator) {
-        return desk.findDead(new MailDesk.DeadFilter(MailDesk.Filter.ANY, List.of(id), null, null), 0, 1).stream()
-                .flatMap(dead -> dead.objection().stream())
+        return objectionTo(desk, id)
                 .filter(objection -> !(objection == Objection.SUPPRESSED && liftsSuppression))
                 .map(RequeueRule::resultOf)
-                .findAny()
                 .orElseGet(() -> resultOf(desk, id, desk.requeue(List.of(id), UUID.randomUUID(), operator)));
     }
 
@@ -62,8 +137,7 @@ public final class RequeueRule {
         return desk.find(id).isPresent() ? ActionResult.WRONG_STATE : ActionResult.NOT_FOUND;
     }
 
-    /** Returns what an operator is told about the objection. */
-    public static ActionResult resultOf(Objection objection) {
+    private static ActionResult resultOf(Objection objection) {
         return ActionResult.valueOf(objection.name());
     }
 }
