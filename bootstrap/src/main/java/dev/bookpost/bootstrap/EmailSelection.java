@@ -6,13 +6,13 @@ import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.Reason;
-import java.io.Console;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -51,11 +51,8 @@ final class EmailSelection {
     @Nullable
     Integer limit;
 
-    @Option(names = "--dry-run", description = "Count the emails without changing them.")
-    boolean dryRun;
-
-    @Option(names = "--yes", description = "Do not ask for confirmation. Required in scripts.")
-    boolean yes;
+    @Mixin
+    Confirmation confirmation = new Confirmation();
 
     @Spec(Spec.Target.MIXEE)
     @Nullable
@@ -63,7 +60,7 @@ final class EmailSelection {
 
     void validate() {
         boolean filtered = all || kind != null || reason != null || deadBefore != null;
-        if ((id != null) == (filtered || dryRun)) {
+        if ((id != null) == (filtered || confirmation.dryRun)) {
             throw usage("Give either an ID, or --all, --kind, --reason or --dead-before.");
         }
         if (limit != null && (id != null || limit < 1)) {
@@ -86,23 +83,5 @@ final class EmailSelection {
         List<UUID> oldest =
                 desk.findDead(matching, 0, limit).stream().map(DeadMail::id).toList();
         return new DeadFilter(matching.mails(), oldest, reason, before);
-    }
-
-    boolean confirm(String action, int count) {
-        return confirm(action, count, dryRun, yes);
-    }
-
-    @SuppressWarnings("SystemConsoleNull") // The launcher selects the console that is null without a terminal.
-    static boolean confirm(String action, int count, boolean dryRun, boolean yes) {
-        if (dryRun || yes) {
-            return !dryRun;
-        }
-        Console console = System.console();
-        if (console == null) {
-            System.err.println("bookpost: Nothing was changed. Add --yes to confirm.");
-            return false;
-        }
-        return String.valueOf(console.readLine("%s %,d emails? [y/N] ", action, count))
-                .matches("\\s*[yY].*");
     }
 }

@@ -152,7 +152,7 @@ final class OutboxCommands {
         if (found.skipped() > 0) {
             System.out.printf("%,d skipped: expired, over max-per-recipient, superseded or to a suppressed address.%n", found.skipped());
         }
-        boolean meant = chosen.confirm("Requeue", found.requeued());
+        boolean meant = chosen.confirmation.isGiven("Requeue", found.requeued());
         int done = meant ? call(mails -> mails.requeue(SHELL, filter, false)).requeued() : found.requeued();
         System.out.printf("%,d of %,d dead emails %s requeued.%n", done, found.matched(), meant ? "were" : "would be");
     }
@@ -171,7 +171,7 @@ final class OutboxCommands {
             return;
         }
         int found = call(mails -> mails.requeue(SHELL, filter, true)).matched();
-        boolean meant = chosen.confirm("Discard", found);
+        boolean meant = chosen.confirmation.isGiven("Discard", found);
         int done = meant ? call(mails -> mails.discard(SHELL, filter)) : found;
         System.out.printf("%,d dead emails %s discarded.%n", done, meant ? "were" : "would be");
     }

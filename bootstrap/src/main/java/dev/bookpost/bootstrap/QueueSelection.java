@@ -1,18 +1,18 @@
 package dev.bookpost.bootstrap;
 
 import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.operations.OperatorFilter;
+import dev.bookpost.application.outbox.internal.operations.QueuedEmails;
 import dev.bookpost.bootstrap.legacy.LegacyValues;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -45,28 +45,29 @@ final class QueueSelection {
     @Nullable
     Instant before;
 
-    @Option(names = "--dry-run", description = "Count the emails without changing them.")
-    boolean dryRun;
+    @Mixin
+    Confirmation confirmation = new Confirmation();
 
-    @Option(names = "--yes", description = "Do not ask for confirmation. Required in scripts.")
-    boolean yes;
-
+    /** Picocli has already refused a value that it could not read, with its own message. */
     EmailQuery query(CommandLine command) {
-        if (!all && Stream.of(kind, recipient, reference, since, before).allMatch(Objects::isNull)) {
+        OperatorFilter filter = new OperatorFilter(
+                recipient == null ? null : recipient.value(),
+                Objects.toString(reference, null),
+                kind,
+                Objects.toString(since, null),
+                Objects.toString(before, null));
+        if (!all && filter.isEmpty()) {
             throw new ParameterException(command, "Give --all, --kind, --recipient, --reference, --since or --before.");
         }
-        return EmailQuery.of(new MailDesk.Filter(
-                        kind, recipient == null ? null : List.of(recipient.value()), reference, since))
-                .enqueuedBefore(before);
+        return filter.query();
     }
 
     /** Counts the emails, asks for confirmation, and returns what to print. */
     String discard(Operations operations, EmailQuery query) {
-        EmailQuery counted = operations.upToNow(query);
-        int found = operations.discardQueued(counted, true).matched();
-        return EmailSelection.confirm("Discard", found, dryRun, yes)
-                ? "%,d queued emails were discarded."
-                        .formatted(operations.discardConfirmed(counted, found).done())
-                : "%,d queued emails would be discarded.".formatted(found);
+        QueuedEmails queued = new QueuedEmails(operations, query, null);
+        QueuedEmails.Count found = queued.count();
+        return confirmation.isGiven("Discard", found.emails())
+                ? "%,d queued emails were discarded.".formatted(queued.discard(found).done())
+                : "%,d queued emails would be discarded.".formatted(found.emails());
     }
 }

@@ -2,6 +2,7 @@ package dev.bookpost.application.desk;
 
 import dev.bookpost.application.desk.internal.StaffOperations;
 import dev.bookpost.application.member.Access;
+import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operations.Tab;
 import dev.bookpost.domain.Faults;
@@ -194,7 +195,7 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
 
     /** Considers at most {@code limit} emails, oldest first. */
     public Requeued requeue(Member actor, DeadFilter filter, boolean dryRun, int limit) {
-        BulkResult result = as(actor, operations -> operations.requeueAll(filter, dryRun, limit));
+        BulkResult result = as(actor, operations -> new DeadBatches(filter, null).requeue(operations, dryRun, limit));
         return new Requeued(result.matched(), result.done(), result.matched() - result.done());
     }
 
@@ -208,7 +209,7 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
 
     /** Discards at most {@code limit} emails, oldest first. */
     public Discarded discard(Member actor, DeadFilter filter, boolean dryRun, int limit) {
-        BulkResult result = as(actor, operations -> operations.discardAll(filter, dryRun, limit));
+        BulkResult result = as(actor, operations -> new DeadBatches(filter, null).discard(operations, dryRun, limit));
         return new Discarded(result.matched(), result.done());
     }
 

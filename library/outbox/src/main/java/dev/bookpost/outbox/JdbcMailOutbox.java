@@ -268,7 +268,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * @param dryRun whether only to count them
      */
     public BulkResult discardQueued(EmailFilter filter, boolean dryRun) {
-        return own().wakingUp(own().operate(operations -> operations.discardQueued(filter.query(), dryRun)));
+        return own().discardUnconfirmed(filter, dryRun);
     }
 
     /** Returns the methods that change this outbox, for a user whose name the console's action log should show. */

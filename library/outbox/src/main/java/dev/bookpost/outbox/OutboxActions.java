@@ -3,6 +3,7 @@ package dev.bookpost.outbox;
 import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.operations.QueuedEmails;
 import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.ActionResult;
@@ -89,7 +90,7 @@ public final class OutboxActions {
     public BulkResult requeueAll(EmailFilter filter, @Nullable Reason reason, boolean dryRun) {
         EmailQuery query = filter.query();
         DeadBatches dead = new DeadBatches(new DeadFilter(query.filter(), null, reason, null), query.before());
-        return wakingUp(operate(operations -> operations.requeueAll(dead, dryRun, Integer.MAX_VALUE)));
+        return wakingUp(operate(operations -> dead.requeue(operations, dryRun, Integer.MAX_VALUE)));
     }
 
     /**
@@ -98,10 +99,8 @@ public final class OutboxActions {
      * @return the count to pass to {@link #discardQueued}
      */
     public Count countQueued(EmailFilter filter) {
-        return operate(operations -> {
-            EmailQuery counted = operations.upToNow(filter.query());
-            return new Count(operations.discardQueued(counted, true).matched(), counted.upToSeq());
-        });
+        QueuedEmails.Count count = operate(operations -> new QueuedEmails(operations, filter.query(), null).count());
+        return new Count(count.emails(), count.upTo());
     }
 
     /**
@@ -119,8 +118,12 @@ public final class OutboxActions {
      *     discarded, so count them again
      */
     public BulkResult discardQueued(EmailFilter filter, Count confirmed) {
-        return wakingUp(operate(operations ->
-                operations.discardConfirmed(filter.query().between(0, confirmed.upTo()), confirmed.emails())));
+        QueuedEmails.Count count = new QueuedEmails.Count(confirmed.emails(), confirmed.upTo());
+        return wakingUp(operate(operations -> new QueuedEmails(operations, filter.query(), null).discard(count)));
+    }
+
+    BulkResult discardUnconfirmed(EmailFilter filter, boolean dryRun) {
+        return wakingUp(operate(operations -> new QueuedEmails(operations, filter.query(), null).discardUnconfirmed(dryRun)));
     }
 
     /** Stops sending, as {@link JdbcMailOutbox#pause} does. */

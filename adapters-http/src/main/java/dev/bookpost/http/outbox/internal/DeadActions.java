@@ -1,7 +1,6 @@
 package dev.bookpost.http.outbox.internal;
 
 import dev.bookpost.application.outbox.internal.operations.DeadBatches;
-import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.EmailQuery;
@@ -33,11 +32,10 @@ record DeadActions(BulkForm form) {
                         visit.operations(),
                         MOST_GROUPED,
                         batch -> summary.add(batch.stream().map(this::itemOf).toList()));
-        Operations.Plan plan = visit.operations().plan(select(query, before, !sends), sends);
+        DeadBatches.Plan plan = select(query, before, !sends).plan(visit.operations(), sends);
         BulkResult result = plan.result();
         if (sends && summary.emails() >= MOST_GROUPED) {
-            summary.setPossibleArrivals(visit.operations()
-                            .plan(select(query, before, true), false)
+            summary.setPossibleArrivals(select(query, before, true).plan(visit.operations(), false)
                             .result()
                             .matched()
                     - result.matched());
@@ -101,7 +99,7 @@ record DeadActions(BulkForm form) {
         return unblocks(result) ? Optional.of(form.visit().text("check.requeue.unblock")) : Optional.empty();
     }
 
-    private @Nullable String objectionTo(SelectionSummary.Item item, Operations.Plan plan) {
+    private @Nullable String objectionTo(SelectionSummary.Item item, DeadBatches.Plan plan) {
         if (form.action().sends() && item.mayHaveArrived()) {
             return form.visit().text(ResendRefusal.MAY_HAVE_ARRIVED.textKey());
         }
@@ -116,8 +114,8 @@ record DeadActions(BulkForm form) {
         int expected = form.confirmed("matched") + (takesUncertain ? form.confirmed("uncertain") : 0);
         DeadBatches dead = select(form.query(), Search.time(visit, "before"), takesUncertain);
         BulkResult result = sends
-                ? visit.operations().requeueAll(dead, false, Integer.MAX_VALUE)
-                : visit.operations().discardAll(dead, false, Integer.MAX_VALUE);
+                ? dead.requeue(visit.operations(), false, Integer.MAX_VALUE)
+                : dead.discard(visit.operations(), false, Integer.MAX_VALUE);
         // The search stays, or the next "Discard all" would take the emails that it left out.
         Search afterAction = visit.search()
                 .with(sends ? "requeued" : "discarded", result.done())

@@ -17,11 +17,11 @@ record QueueActions(BulkForm form) {
     ConsoleResponse ask(boolean isRepeated) {
         Visit visit = form.visit();
         EmailQuery query = form.query();
-        EmailQuery counted = visit.operations().upToNow(query);
-        QueuedEmails queued = visit.operations().queued(counted, form.subject());
-        int found = queued.plan().matched();
+        QueuedEmails queued = new QueuedEmails(visit.operations(), query, form.subject());
+        QueuedEmails.Count count = queued.count();
+        int found = count.emails();
         SelectionSummary summary = new SelectionSummary(form);
-        queued.forEachBatch(
+        queued.upTo(count.upTo()).forEachBatch(
                 Math.min(found, MailDesk.MOST_COUNTED - 1),
                 batch -> summary.add(batch.stream()
                         .map(email -> new SelectionSummary.Item(email, "", email.uncertain(), false))
@@ -37,7 +37,7 @@ record QueueActions(BulkForm form) {
             lines.add(visit.text("check.cut", summary.emails()));
         }
         BulkPage.Confirmation confirmation = new BulkPage.Confirmation(
-                form.fieldsFor(query, Map.of("upTo", counted.upToSeq(), "matched", found)),
+                form.fieldsFor(query, Map.of("upTo", count.upTo(), "matched", found)),
                 form.text(".button", found));
         return new BulkPage(
                         form,
@@ -59,9 +59,7 @@ record QueueActions(BulkForm form) {
             throw ConsoleError.invalid("fault.unreadable", upTo == null ? "upTo" : "matched");
         }
         try {
-            BulkResult result = visit.operations()
-                    .queued(query.between(0, upTo), form.subject())
-                    .discardConfirmed(matched);
+            BulkResult result = new QueuedEmails(visit.operations(), query, form.subject()).discard(new QueuedEmails.Count(matched, upTo));
             // The search stays, or the next "Discard all" would take the emails that it left out.
             return visit.redirect(
                     "/mails" + visit.search().with("discarded", result.done()).queryString());

@@ -1,5 +1,6 @@
 package dev.bookpost.http.outbox.internal;
 
+import dev.bookpost.application.outbox.internal.operations.BulkUnblock;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 
@@ -8,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 public record UnblockPage(Visit visit, Instant since, Instant upTo, int addresses) {
     static ConsoleResponse ask(Visit visit, Instant since) {
         Instant now = visit.operations().now();
-        int addresses = visit.operations().bulkUnblock(since, now).count();
+        int addresses = new BulkUnblock(visit.operations(), since, now).count();
         return visit.page(
                 "unblock", visit.text("unblock.question", addresses), new UnblockPage(visit, since, now, addresses));
     }
@@ -18,7 +19,7 @@ public record UnblockPage(Visit visit, Instant since, Instant upTo, int addresse
         if (upTo == null) {
             throw ConsoleError.invalid("fault.unreadable", "upTo");
         }
-        int unblocked = visit.operations().bulkUnblock(since, upTo).apply();
+        int unblocked = new BulkUnblock(visit.operations(), since, upTo).apply();
         return visit.redirect("/suppressions?unblocked=" + unblocked);
     }
 }

@@ -6,6 +6,7 @@ import dev.bookpost.application.outbox.ClaimEmailsUseCase;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.internal.DispatchTransactions;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.domain.outbox.ActionResult;
@@ -156,7 +157,7 @@ public abstract class FloodContract extends PageTextsContract {
         outbox.sendDue();
         Operations command = new Operations((OperatorStore) database.store, new Operator("shell", true, true));
 
-        assertThat(command.requeueAll(new MailDesk.DeadFilter(MailDesk.Filter.ANY, ids, null, null), false, 3)
+        assertThat(new DeadBatches(new MailDesk.DeadFilter(MailDesk.Filter.ANY, ids, null, null), null).requeue(command, false, 3)
                         .done())
                 .isZero();
         assertThat(ask("do=requeue-all&id=" + ids.getLast())).contains("2 will be skipped");

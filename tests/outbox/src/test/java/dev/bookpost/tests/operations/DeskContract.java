@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.domain.outbox.ActionResult;
@@ -83,7 +84,7 @@ abstract class DeskContract extends StoreFixture {
         CompletableFuture<BulkResult> discarded = desk(desk -> {
             desk.requeue(List.of(id), UUID.randomUUID(), OPERATOR);
             CompletableFuture<BulkResult> waiting =
-                    CompletableFuture.supplyAsync(() -> operations().discardAll(ANY_DEAD, false, 10));
+                    CompletableFuture.supplyAsync(() -> new DeadBatches(ANY_DEAD, null).discard(operations(), false, 10));
             Eventually.until(database::hasLockWait);
             return waiting;
         });
@@ -272,9 +273,8 @@ abstract class DeskContract extends StoreFixture {
 
         try (Connection open = begin()) {
             outbox.enqueue(open, welcome(ANN));
-            assertThat(operations().requeueAll(ANY_DEAD, false, 600).done()).isEqualTo(600);
-            assertThat(operations()
-                            .discardAll(ANY_DEAD, false, Integer.MAX_VALUE)
+            assertThat(new DeadBatches(ANY_DEAD, null).requeue(operations(), false, 600).done()).isEqualTo(600);
+            assertThat(new DeadBatches(ANY_DEAD, null).discard(operations(), false, Integer.MAX_VALUE)
                             .done())
                     .isEqualTo(501);
             open.commit();

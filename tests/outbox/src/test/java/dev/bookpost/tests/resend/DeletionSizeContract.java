@@ -2,6 +2,7 @@ package dev.bookpost.tests.resend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.application.outbox.internal.resend.KeptRetention;
@@ -83,8 +84,7 @@ public abstract class DeletionSizeContract extends StoreFixture {
         enqueueLarge();
         database.giveUpAll();
 
-        new Operations(watched(), new Operator("ann", true, true))
-                .discardAll(new MailDesk.DeadFilter(MailDesk.Filter.ANY, null, null, null), false, EMAILS);
+        new DeadBatches(new MailDesk.DeadFilter(MailDesk.Filter.ANY, null, null, null), null).discard(new Operations(watched(), new Operator("ann", true, true)), false, EMAILS);
 
         assertAllDeletedInPortions();
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dead emails of a bulk action. They are read in short transactions, so that a million of them are neither locked for
+ * Requeues or discards many dead emails. They are read in short transactions, so that a million of them are neither locked for
  * long nor held in memory.
  *
  * @param enqueuedBefore null for any time
@@ -49,6 +49,43 @@ public record DeadBatches(
         this(filter, enqueuedBefore, false, null, Long.MAX_VALUE, true);
     }
 
+    /**
+     * What a bulk action would do.
+     *
+     * @param skipped why it would skip some of the emails that it starts with
+     */
+    public record Plan(BulkResult result, Map<UUID, ActionResult> skipped) {}
+
+    /** Counts what retrying or discarding the emails would do. */
+    public Plan plan(Operations operations, boolean requeues) {
+        Map<UUID, ActionResult> first = new LinkedHashMap<>();
+        forEachBatch(operations.transactions(), Operations.MOST_SHOWN, requeues, first::putAll);
+        first.values().removeIf(ActionResult.DONE::equals);
+        return new Plan(inBatches(operations.transactions(), Integer.MAX_VALUE, requeues, List::size), first);
+    }
+
+    /** Retries at most {@code limit} of the emails, oldest first. */
+    public BulkResult requeue(Operations operations, boolean dryRun, int limit) {
+        operations.operator().requireMayChange();
+        if (!dryRun && liftRefusalsOfSkipped(operations.transactions(), limit) > 0) {
+            operations.log(Operations.OtherChange.BULK_LIFTED);
+        }
+        UUID act = UUID.randomUUID();
+        String operator = operations.operator().name();
+        ToIntFunction<List<UUID>> requeue = ids -> operations.change(desk -> desk.requeue(ids, act, operator));
+        return inBatches(operations.transactions(), limit, true, dryRun ? List::size : requeue);
+    }
+
+    /** Discards at most {@code limit} of the emails, oldest first. */
+    public BulkResult discard(Operations operations, boolean dryRun, int limit) {
+        operations.operator().requireMayChange();
+        UUID act = UUID.randomUUID();
+        String operator = operations.operator().name();
+        ToIntFunction<List<UUID>> discard =
+                ids -> operations.discard(ids, (desk, portion) -> desk.discardDead(portion, act, operator));
+        return inBatches(operations.transactions(), limit, false, dryRun ? List::size : discard);
+    }
+
     /** Passes on at most {@code limit} of the emails in batches, oldest first. */
     public void forEach(Operations operations, int limit, Consumer<List<TrackedMail>> work) {
         forEachBatch(operations.transactions(), limit, false, batch -> {
@@ -66,7 +103,7 @@ public record DeadBatches(
      * Unblocks the recipients of the emails that a resend for {@code NO_SUCH_ADDRESS} will skip, and returns how many. For example,
      * Ann's password reset has expired, but her next one must be sent. Resending unblocks the other recipients.
      */
-    int liftRefusalsOfSkipped(DeskTransactions transactions, int limit) {
+    private int liftRefusalsOfSkipped(DeskTransactions transactions, int limit) {
         if (filter.reason() != Reason.NO_SUCH_ADDRESS) {
             return 0;
         }
@@ -79,7 +116,7 @@ public record DeadBatches(
     }
 
     /** Applies an action, which returns how many emails it changed, to those that are not skipped. */
-    BulkResult inBatches(DeskTransactions transactions, int limit, boolean requeues, ToIntFunction<List<UUID>> action) {
+    private BulkResult inBatches(DeskTransactions transactions, int limit, boolean requeues, ToIntFunction<List<UUID>> action) {
         Map<ActionResult, Integer> counts = new EnumMap<>(ActionResult.class);
         int matched = forEachBatch(transactions, limit, requeues, batch -> {
             List<UUID> ids = new ArrayList<>();
@@ -100,8 +137,7 @@ public record DeadBatches(
     }
 
     /** Passes on what would become of each email, oldest first, and returns how many there were. */
-    int forEachBatch(
-            DeskTransactions transactions, int limit, boolean requeues, Consumer<Map<UUID, ActionResult>> work) {
+    private int forEachBatch(DeskTransactions transactions, int limit, boolean requeues, Consumer<Map<UUID, ActionResult>> work) {
         int matched = 0;
         long lastSeq = 0;
         while (matched < limit) {

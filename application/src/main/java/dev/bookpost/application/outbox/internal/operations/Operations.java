@@ -2,7 +2,6 @@ package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
-import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryFigures;
@@ -31,7 +30,6 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +45,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one operator can see of the outbox and do with it. The console, the HTTP API, commands and the library all use it.
  *
- * <p>A bulk action works in transactions of 500 emails. The action log names a command's changes
- * {@code shell@localhost.localdomain}. If no operator is known, it uses {@code application@localhost.localdomain} for
+ * <p>The action log names a command's changes {@code shell@localhost.localdomain}. If no operator is known, it uses {@code application@localhost.localdomain} for
  * the library and {@code actuator} for Actuator.
  *
  * @param onDiscard is given each email that an action may have discarded
@@ -287,11 +284,6 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         });
     }
 
-    /** Selects the addresses that were suppressed in this period. */
-    public BulkUnblock bulkUnblock(Instant since, Instant upTo) {
-        return new BulkUnblock(this, since, upTo);
-    }
-
     /** The changes that a store does not log by itself. No entry names an address. */
     public enum OtherChange {
         LIFTED,
@@ -356,7 +348,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return result;
     }
 
-    /** Shows what {@link #requeueAll} or {@link #discardAll} would start with. */
+    /** Shows which dead emails a bulk action would start with. */
     public Preview preview(DeadFilter filter) {
         return transactions.manage(desk -> {
             Instant now = desk.now();
@@ -376,43 +368,6 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return transactions.manage(desk -> desk.countDead(filter));
     }
 
-    /** Retries at most {@code limit} dead emails, oldest first. */
-    public BulkResult requeueAll(DeadFilter filter, boolean dryRun, int limit) {
-        return requeueAll(new DeadBatches(filter, null), dryRun, limit);
-    }
-
-    /** Retries at most {@code limit} of the selected emails, oldest first. */
-    public BulkResult requeueAll(DeadBatches selection, boolean dryRun, int limit) {
-        operator.requireMayChange();
-        if (!dryRun && selection.liftRefusalsOfSkipped(transactions, limit) > 0) {
-            log(OtherChange.BULK_LIFTED);
-        }
-        UUID act = UUID.randomUUID();
-        return selection.inBatches(
-                transactions,
-                limit,
-                true,
-                ids -> dryRun ? ids.size() : change(desk -> desk.requeue(ids, act, operator.name())));
-    }
-
-    /** Discards at most {@code limit} dead emails, oldest first. */
-    public BulkResult discardAll(DeadFilter filter, boolean dryRun, int limit) {
-        return discardAll(new DeadBatches(filter, null), dryRun, limit);
-    }
-
-    /** Discards at most {@code limit} of the selected emails, oldest first. */
-    public BulkResult discardAll(DeadBatches selection, boolean dryRun, int limit) {
-        operator.requireMayChange();
-        UUID act = UUID.randomUUID();
-        return selection.inBatches(
-                transactions,
-                limit,
-                false,
-                ids -> dryRun
-                        ? ids.size()
-                        : discard(ids, (desk, portion) -> desk.discardDead(portion, act, operator.name())));
-    }
-
     /** Discards the emails in as many transactions as their size requires, and returns how many the action took. */
     int discard(List<UUID> ids, ToIntBiFunction<MailDesk, List<UUID>> action) {
         int discarded = 0;
@@ -423,51 +378,18 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return discarded;
     }
 
-    /**
-     * What a bulk action would do.
-     *
-     * @param skipped why it would skip some of the emails that it starts with
-     */
-    public record Plan(BulkResult result, Map<UUID, ActionResult> skipped) {}
-
     /** Returns the database's clock, by which emails die. */
     public Instant now() {
         return transactions.manage(MailDesk::now);
     }
 
-    /** Counts what retrying or discarding the dead emails would do. */
-    public Plan plan(DeadBatches selection, boolean requeues) {
-        Map<UUID, ActionResult> first = new LinkedHashMap<>();
-        selection.forEachBatch(transactions, MOST_SHOWN, requeues, first::putAll);
-
-        first.values().removeIf(ActionResult.DONE::equals);
-        return new Plan(selection.inBatches(transactions, Integer.MAX_VALUE, requeues, List::size), first);
-    }
-
-    /** Limits a query to the emails that exist now, so that a discard that is confirmed later takes no newer ones. */
+    /** Limits a query to the emails that exist now. */
     public EmailQuery upToNow(EmailQuery query) {
         long newest = list(null, Filter.ANY, new Page.Request(null, 1)).items().stream()
                 .mapToLong(TrackedMail::seq)
                 .max()
                 .orElse(0);
         return query.between(query.afterSeq(), Math.min(newest, query.upToSeq()));
-    }
-
-    /** Selects the queued emails that match the query, and the subject unless that is null. */
-    public QueuedEmails queued(EmailQuery query, @Nullable SubjectFilter subject) {
-        return new QueuedEmails(this, query, subject);
-    }
-
-    /** Discards the matching {@link QueuedEmails}, and leaves those that are dead or in flight. */
-    public BulkResult discardQueued(EmailQuery query, boolean dryRun) {
-        operator.requireMayChange();
-        QueuedEmails queued = queued(query, null);
-        return dryRun ? queued.plan() : queued.discardAtMost(Integer.MAX_VALUE);
-    }
-
-    /** Discards queued emails as {@link QueuedEmails#discardConfirmed} does. */
-    public BulkResult discardConfirmed(EmailQuery counted, int confirmed) {
-        return queued(counted, null).discardConfirmed(confirmed);
     }
 
     <R> R change(Function<MailDesk, R> work) {

@@ -18,8 +18,11 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queued emails of a bulk discard: those that are waiting, and those whose lease has ended because their process crashed.
+ * Discards many queued emails: those that are waiting, and those whose lease has ended because their process crashed.
  * They are read from the newest to the oldest in short transactions, so a discard ends even while a bug keeps enqueueing.
+ *
+ * <p>The console, the API, the command and Actuator all take two steps: they show the operator a {@link #count}, and
+ * pass it to {@link #discard(Count)} once it is confirmed.
  *
  * <p>Only the number of emails is compared with what the operator confirmed. If 100 were counted, and then one is sent while
  * an older one joins the queue, all 100 are discarded. If one joins during the discard, one of the 101 stays queued.
@@ -29,35 +32,62 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record QueuedEmails(
         Operations operations, EmailQuery query, @Nullable SubjectFilter subject) {
-    /** Counts what a discard would do. */
-    public BulkResult plan() {
-        int emails = count();
-        return new BulkResult(emails, emails, Map.of());
+    /**
+     * How many emails an operator is asked to confirm.
+     *
+     * @param upTo leaves out emails with a higher sequence number, which were enqueued after the count
+     */
+    public record Count(int emails, long upTo) {}
+
+    /** Counts the emails that exist now. */
+    public Count count() {
+        return countUpTo(operations.upToNow(query).upToSeq());
+    }
+
+    /** Repeats an earlier count. */
+    public Count countUpTo(long seq) {
+        return new Count(upTo(seq).size(), seq);
+    }
+
+    /** Leaves out the emails with a higher sequence number. */
+    public QueuedEmails upTo(long seq) {
+        return new QueuedEmails(operations, query.between(0, seq), subject);
     }
 
     /**
-     * Discards the emails, but never more than an operator has confirmed. {@link Operations#upToNow} alone cannot ensure that: an
+     * Discards the emails, but never more than an operator has confirmed. {@link Count#upTo} alone cannot ensure that: an
      * email with a lower sequence number joins the queue when its transaction commits late, or when it is resent.
      *
-     * @throws StaleCountException if more than {@code confirmed} emails match now
+     * @throws StaleCountException if more emails match now
      */
-    public BulkResult discardConfirmed(int confirmed) {
+    public BulkResult discard(Count confirmed) {
         operations.operator().requireMayChange();
-        if (count() > confirmed) {
+        QueuedEmails counted = upTo(confirmed.upTo());
+        if (counted.size() > confirmed.emails()) {
             throw new StaleCountException();
         }
-        return discardAtMost(confirmed);
+        return counted.discardAtMost(confirmed.emails());
     }
 
-    BulkResult discardAtMost(int limit) {
+    /** Discards all the emails, for an application that asks nobody. */
+    public BulkResult discardUnconfirmed(boolean dryRun) {
+        operations.operator().requireMayChange();
+        if (dryRun) {
+            int emails = size();
+            return new BulkResult(emails, emails, Map.of());
+        }
+        return discardAtMost(Integer.MAX_VALUE);
+    }
+
+    private BulkResult discardAtMost(int limit) {
         UUID act = UUID.randomUUID();
         AtomicInteger done = new AtomicInteger();
-        int matched = forEachBatch(limit, batch -> done.addAndGet(discard(batch, act)));
+        int matched = forEachBatch(limit, batch -> done.addAndGet(discardBatch(batch, act)));
         int skipped = matched - done.get();
         return new BulkResult(matched, done.get(), skipped == 0 ? Map.of() : Map.of(ActionResult.WRONG_STATE, skipped));
     }
 
-    private int discard(List<TrackedMail> batch, UUID act) {
+    private int discardBatch(List<TrackedMail> batch, UUID act) {
         List<UUID> ids = batch.stream().map(TrackedMail::id).toList();
         return operations.discard(
                 ids,
@@ -65,7 +95,7 @@ public record QueuedEmails(
                         desk.discard(portion, act, operations.operator().name()));
     }
 
-    private int count() {
+    private int size() {
         return subject == null
                 ? queries().stream()
                         .mapToInt(part -> operations.count(part, Integer.MAX_VALUE))

@@ -2,6 +2,7 @@ package dev.bookpost.spring.internal.actuator;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.outbox.internal.operations.OperatorFilter;
 import dev.bookpost.application.outbox.internal.operations.StaleCountException;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
@@ -9,11 +10,13 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
+import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxActions;
 import dev.bookpost.outbox.ResendResult;
@@ -91,7 +94,7 @@ public final class MailOutboxEndpoint {
                 case "emails" ->
                     emails(outbox.get()
                             .search(
-                                    new EmailConditions(recipient, reference, kind, since, null).filter(),
+                                    filterOf(new OperatorFilter(recipient, reference, kind, since, null)),
                                     states(state),
                                     cursor,
                                     rows));
@@ -103,6 +106,17 @@ public final class MailOutboxEndpoint {
                             .orElse(null);
             };
         });
+    }
+
+    /** The library's filter checks the texts first, because its errors say what is allowed. */
+    private static EmailFilter filterOf(OperatorFilter given) {
+        EmailFilter filter = EmailFilter.all();
+        filter = given.recipient() == null ? filter : filter.recipient(given.recipient());
+        filter = given.reference() == null ? filter : filter.reference(given.reference());
+        filter = given.kind() == null ? filter : filter.kind(given.kind());
+        EmailQuery parsed = given.query();
+        filter = parsed.filter().since() == null ? filter : filter.since(parsed.filter().since());
+        return parsed.before() == null ? filter : filter.before(parsed.before());
     }
 
     private Page<Email> emails(Page<TrackedMail> page) {
@@ -144,7 +158,7 @@ public final class MailOutboxEndpoint {
         // Without a signed-in user, Actuator would fill a Principal parameter from the request's body.
         Principal user = security == null ? null : security.getPrincipal();
         OutboxActions actions = outbox.get().asOperator(user == null ? "actuator" : user.getName());
-        EmailConditions conditions = new EmailConditions(recipient, reference, kind, since, before);
+        OperatorFilter conditions = new OperatorFilter(recipient, reference, kind, since, before);
         Map<String, @Nullable Object> given = new TreeMap<>(conditions.byName());
         given.put("id", id);
         given.put("address", address);
@@ -156,7 +170,7 @@ public final class MailOutboxEndpoint {
         return rejectingBadInput(() -> {
             ActionFields.check(action, given, Boolean.TRUE.equals(dryRun));
             return switch (action) {
-                case "discard-queued" -> QueueDiscard.run(actions, filter, dryRun, upTo, matched);
+                case "discard-queued" -> QueueDiscard.run(actions, filterOf(QueueDiscard.parse(filter)), dryRun, upTo, matched);
                 case "requeue-all" -> {
                     require(
                             !given.isEmpty() || Boolean.TRUE.equals(all),
@@ -177,12 +191,12 @@ public final class MailOutboxEndpoint {
     }
 
     /** Returns the id, unless its email fails one of the request's other conditions. */
-    private UUID matching(UUID id, EmailConditions conditions, @Nullable String address, @Nullable String reason) {
+    private UUID matching(UUID id, OperatorFilter conditions, @Nullable String address, @Nullable String reason) {
         outbox.get()
                 .status(id)
                 .ifPresent(email -> require(
                         conditions.matches(email)
-                                && new EmailConditions(address, null, null, null, null).matches(email)
+                                && new OperatorFilter(address, null, null, null, null).matches(email)
                                 && (!isReasonCode(reason)
                                         || String.valueOf(email.reason()).equals(reason)),
                         "The email with this id does not meet the other conditions"));
@@ -190,7 +204,7 @@ public final class MailOutboxEndpoint {
     }
 
     private static Map<String, Object> requeueAll(
-            OutboxActions actions, EmailConditions conditions, @Nullable String reason, @Nullable Boolean dryRun) {
+            OutboxActions actions, OperatorFilter conditions, @Nullable String reason, @Nullable Boolean dryRun) {
         // Actuator drops unknown fields, so a default would turn a misspelled dry run into a real one.
         require(dryRun != null, "requeue-all needs dryRun: true to count the emails, or false to send them");
         Map<String, @Nullable String> applied = conditions.byName();
@@ -198,7 +212,7 @@ public final class MailOutboxEndpoint {
             applied.put("reason", reason);
         }
         BulkResult result = actions.requeueAll(
-                conditions.filter(),
+                filterOf(conditions),
                 reason == null ? null : oneOf("reason", Reason.values(), reason),
                 Boolean.TRUE.equals(dryRun));
         Map<String, Object> response = new TreeMap<>(

@@ -3,6 +3,7 @@ package dev.bookpost.spring.internal.actuator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.outbox.internal.operations.OperatorFilter;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxActions;
@@ -28,11 +29,11 @@ final class QueueDiscard {
 
     static Map<String, Object> run(
             OutboxActions actions,
-            @Nullable String conditions,
+            EmailFilter filter,
             @Nullable Boolean dryRun,
             @Nullable String upTo,
             @Nullable Integer matched) {
-        EmailFilter filter = parse(requireNonNullElse(conditions, ""));
+        
         if (Boolean.TRUE.equals(dryRun)) {
             OutboxActions.Count count = actions.countQueued(filter);
             return new TreeMap<>(Map.of("matched", count.emails(), "discarded", 0, "upTo", count.upTo()));
@@ -46,23 +47,17 @@ final class QueueDiscard {
         return new TreeMap<>(Map.of("matched", result.matched(), "discarded", result.done(), "upTo", last));
     }
 
-    private static EmailFilter parse(String conditions) {
-        if (conditions.equals("all")) {
-            return EmailFilter.all();
-        }
+    static OperatorFilter parse(@Nullable String conditions) {
         Map<String, String> given = new HashMap<>();
-        for (String condition : conditions.split("&", -1)) {
-            String[] parts = condition.split("=", 2);
-            Assert.isTrue(parts.length == 2 && !given.containsKey(parts[0]), USAGE);
-            given.put(parts[0], URLDecoder.decode(parts[1].replace("+", "%2B"), UTF_8));
+        if (!"all".equals(conditions)) {
+            for (String condition : requireNonNullElse(conditions, "").split("&", -1)) {
+                String[] parts = condition.split("=", 2);
+                Assert.isTrue(parts.length == 2 && !given.containsKey(parts[0]), USAGE);
+                given.put(parts[0], URLDecoder.decode(parts[1].replace("+", "%2B"), UTF_8));
+            }
         }
-        EmailConditions known = new EmailConditions(
-                given.get("recipient"),
-                given.get("reference"),
-                given.get("kind"),
-                given.get("since"),
-                given.get("before"));
+        OperatorFilter known = OperatorFilter.of(given);
         Assert.isTrue(known.byName().equals(given), USAGE);
-        return known.filter();
+        return known;
     }
 }
