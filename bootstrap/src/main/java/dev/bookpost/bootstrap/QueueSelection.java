@@ -67,7 +67,8 @@ final class QueueSelection {
         QueuedEmails queued = new QueuedEmails(operations, query, null);
         QueuedEmails.Count found = queued.count();
         return confirmation.isGiven("Discard", found.emails())
-                ? "%,d queued emails were discarded.".formatted(queued.discard(found).done())
+                ? "%,d queued emails were discarded."
+                        .formatted(queued.discard(found).done())
                 : "%,d queued emails would be discarded.".formatted(found.emails());
     }
 }

@@ -31,7 +31,8 @@ record QueueDiscardRequest(
     Answer run(Operations operations) {
         operations.operator().requireMayChange();
         OperatorFilter filter = new OperatorFilter(recipient, reference, kind, since, before);
-        new Faults().unless(all || !filter.isEmpty(), "all", "fault.missing")
+        new Faults()
+                .unless(all || !filter.isEmpty(), "all", "fault.missing")
                 .unless(dryRun || upTo != null, "upTo", "fault.missing")
                 .unless(dryRun || matched != null, "matched", "fault.missing")
                 .refuse();

@@ -18,7 +18,6 @@ import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
-import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -115,8 +114,7 @@ public final class JooqBounceRepository implements BounceRepository {
             if (email == null) {
                 deleteExplanations(db, List.of(emailId));
             } else if (type == BounceType.HARD) {
-                String reply = StoreConventions.hardBounceReply(status, details);
-                new Suppressions(db).add(email.value1(), emailId, email.value2(), reply, false, details.isListed());
+                new JooqSuppressions(db).addBounced(email.value1(), emailId, email.value2(), status, details);
             }
             return true;
         });

@@ -31,9 +31,7 @@ import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
-import dev.bookpost.domain.outbox.internal.resend.LossRepository;
-import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
@@ -219,16 +217,6 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     public int discard(Collection<UUID> ids, UUID act, String operator) {
         Condition isInNoHands = EMAIL_OUTBOX.LEASE.isNull().or(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(currentInstant()));
         return discard(JooqOutboxRepository.isOneOf(ids).and(isInNoHands), act, operator);
-    }
-
-    @Override
-    @Internal
-    public List<UUID> withEndedLease() {
-        return db.select(EMAIL_OUTBOX.ID)
-                .from(EMAIL_OUTBOX)
-                .where(EMAIL_OUTBOX.LEASE.isNotNull(), EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(currentInstant()))
-                .limit(MOST_COUNTED)
-                .fetch(EMAIL_OUTBOX.ID);
     }
 
     @Override
@@ -423,14 +411,8 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Internal
     @Override
-    public Optional<ResendRepository> resends() {
-        return Optional.of(new JooqResendRepository(db));
-    }
-
-    @Internal
-    @Override
-    public Optional<LossRepository> losses() {
-        return Optional.of(new JooqLossRepository(db));
+    public InternalDesk internal() {
+        return new JooqInternalDesk(db);
     }
 
     @Override
@@ -494,48 +476,12 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public Page<Suppression> suppressions(Page.Request page) {
-        List<Suppression> suppressions = db.selectFrom(EMAIL_SUPPRESSION)
-                .where(isNullOr(page.after(), EMAIL_SUPPRESSION.RECIPIENT::gt))
-                .orderBy(EMAIL_SUPPRESSION.RECIPIENT)
-                .limit(page.limit() + 1)
-                .fetch(row -> new Suppression(
-                        row.getRecipient(), row.getReply(), row.getSuppressedAt(), row.getEmailId()));
-        return Page.of(suppressions, page, Suppression::address);
-    }
-
-    @Internal
-    @Override
-    public Page<SuppressedAddress> searchSuppressed(String text, Page.Request page) {
-        return new Suppressions(db).search(text, page);
-    }
-
-    @Internal
-    @Override
-    public List<SuppressedAddress> suppressedAmong(Collection<String> addresses) {
-        return new Suppressions(db).among(addresses);
+        return new JooqSuppressions(db).list(page);
     }
 
     @Override
     public boolean liftSuppression(EmailAddress address) {
-        return db.deleteFrom(EMAIL_SUPPRESSION).where(EMAIL_SUPPRESSION.RECIPIENT.eq(address.value())).execute() == 1;
-    }
-
-    @Override
-    @Internal
-    public int liftRefusals(Collection<UUID> ids) {
-        return new Suppressions(db).liftRefusals(ids);
-    }
-
-    @Override
-    @Internal
-    public List<String> unblockableAddresses(Instant since, Instant upTo, String afterAddress, int limit) {
-        return new Suppressions(db).unblockable(since, upTo, afterAddress, limit);
-    }
-
-    @Override
-    @Internal
-    public void liftSuppressions(List<String> addresses) {
-        new Suppressions(db).lift(addresses);
+        return new JooqSuppressions(db).liftOne(address.value());
     }
 
     @Override

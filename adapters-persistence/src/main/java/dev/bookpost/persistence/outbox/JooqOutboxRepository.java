@@ -9,9 +9,7 @@ import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RecipientTally;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.WaitRepository;
@@ -138,18 +136,13 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     static void save(DSLContext db, Collection<Mail> mails, WaitRepository.Wait wait) {
         mails.stream().collect(groupingBy(Mail::progress)).forEach((progress, alike) -> {
             ProgressWriter.write(db, progress, alike, wait);
-            Suppressions suppressions = new Suppressions(db);
-            if (progress.reason() == Reason.NO_SUCH_ADDRESS) {
-                alike.forEach(suppressions::addRecipientOf);
-            } else if (progress.state() == MailState.SENT) {
-                alike.stream().filter(StoreConventions::liftsRefusal).map(Mail::recipient).forEach(suppressions::liftRefusal);
-            }
+            alike.forEach(new JooqSuppressions(db)::updateAfter);
         });
     }
 
     @Override
     public boolean isOnlyRefused(String recipient) {
-        return new Suppressions(db).isOnlyRefused(recipient);
+        return new JooqSuppressions(db).isOnlyRefused(recipient);
     }
 
     @Override

@@ -5,7 +5,6 @@ import static dev.bookpost.persistence.generated.Tables.EMAIL_CAPTURE;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_TALLY;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 
-import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
@@ -20,7 +19,6 @@ import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
 import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
 import dev.bookpost.domain.outbox.internal.storage.VersionedContents;
@@ -115,11 +113,6 @@ public final class JooqOutboxStore implements OperatorStore {
     @Override
     public <R> R manage(Function<MailDesk, R> work) {
         return transactions.call(db -> work.apply(new JooqMailDesk(db)));
-    }
-
-    @Override
-    public boolean requeue(UUID id) {
-        return manage(desk -> RequeueRule.requeue(desk, id, false, APPLICATION)) == ActionResult.DONE;
     }
 
     @Override

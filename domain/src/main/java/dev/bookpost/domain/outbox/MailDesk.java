@@ -2,9 +2,8 @@ package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
-import dev.bookpost.domain.outbox.internal.resend.LossRepository;
-import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
+import dev.bookpost.domain.outbox.internal.desk.StandInDesk;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -97,28 +96,8 @@ public interface MailDesk {
     /** @return how many there were that no process had in hand */
     int discard(Collection<UUID> ids, UUID act, EmailAddress operator);
 
-    /**
-     * Returns up to {@link #MOST_COUNTED} emails that are still {@code SENDING} after their lease has ended.
-     *
-     * @hidden
-     */
-    @Internal
-    default List<UUID> withEndedLease() {
-        return List.of();
-    }
-
     /** @return how many of them were still dead */
     int discardDead(Collection<UUID> ids, UUID act, EmailAddress operator);
-
-    /**
-     * Splits the ids so that discarding one part deletes a limited number of bytes. By default there is one part.
-     *
-     * @hidden
-     */
-    @Internal
-    default List<List<UUID>> inPortions(List<UUID> ids) {
-        return List.of(ids);
-    }
 
     /**
      * What an operator did.
@@ -272,64 +251,7 @@ public interface MailDesk {
 
     Page<Suppression> suppressions(Page.Request page);
 
-    /**
-     * Returns the suppressed addresses that contain this text in lower case, in alphabetical order. By default it filters one page.
-     *
-     * @hidden
-     */
-    @Internal
-    default Page<SuppressedAddress> searchSuppressed(String text, Page.Request page) {
-        Page<Suppression> all = suppressions(page);
-        return new Page<>(
-                all.items().stream()
-                        .filter(row -> row.address().contains(text))
-                        .map(row -> new SuppressedAddress(row, SuppressedAddress.Source.BOUNCED, false, false))
-                        .toList(),
-                all.next());
-    }
-
-    /**
-     * Returns those of the addresses that are suppressed. By default none is known to be.
-     *
-     * @hidden
-     */
-    @Internal
-    default List<SuppressedAddress> suppressedAmong(Collection<String> addresses) {
-        return List.of();
-    }
-
     boolean liftSuppression(EmailAddress address);
-
-    /**
-     * Unblocks the recipients of these dead emails, unless a bounce or a provider suppressed them. Returns how many.
-     *
-     * @hidden
-     */
-    @Internal
-    default int liftRefusals(Collection<UUID> ids) {
-        return 0;
-    }
-
-    /**
-     * Returns the addresses that a refusal or a stored bounce suppressed in this period, in alphabetical order. It leaves out
-     * those that have complained, and those on a provider's list, because a complaint may have put them there.
-     *
-     * @hidden
-     */
-    @Internal
-    default List<String> unblockableAddresses(Instant since, Instant upTo, String afterAddress, int limit) {
-        return List.of();
-    }
-
-    /**
-     * Unblocks these addresses.
-     *
-     * @hidden
-     */
-    @Internal
-    default void liftSuppressions(List<String> addresses) {
-        addresses.forEach(address -> liftSuppression(new EmailAddress(address)));
-    }
 
     /**
      * Deletes the unfinished emails to the address, its suppression and its bounces, and removes it from the history and
@@ -348,22 +270,12 @@ public interface MailDesk {
     int forget(Instant before, int limit);
 
     /**
-     * Returns the kept contents and copies in this transaction, if the store has them.
+     * Returns the queries that are not API, in this transaction.
      *
      * @hidden
      */
     @Internal
-    default Optional<ResendRepository> resends() {
-        return Optional.empty();
-    }
-
-    /**
-     * Returns the undelivered emails in this transaction, if the store can find them.
-     *
-     * @hidden
-     */
-    @Internal
-    default Optional<LossRepository> losses() {
-        return Optional.empty();
+    default InternalDesk internal() {
+        return new StandInDesk(this);
     }
 }

@@ -1,6 +1,7 @@
 package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,6 +51,11 @@ public interface OperatorStore extends LibraryStore, DeskTransactions {
     @Override
     default Page<TrackedMail> list(Set<MailState> states, Page.Request page) {
         return manage(desk -> desk.list(states, MailDesk.Filter.ANY, page));
+    }
+
+    @Override
+    default boolean requeue(UUID id) {
+        return manage(desk -> RequeueRule.requeue(desk, id, false, APPLICATION)) == ActionResult.DONE;
     }
 
     @Override

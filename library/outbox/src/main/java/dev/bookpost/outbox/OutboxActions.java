@@ -123,7 +123,8 @@ public final class OutboxActions {
     }
 
     BulkResult discardUnconfirmed(EmailFilter filter, boolean dryRun) {
-        return wakingUp(operate(operations -> new QueuedEmails(operations, filter.query(), null).discardUnconfirmed(dryRun)));
+        return wakingUp(
+                operate(operations -> new QueuedEmails(operations, filter.query(), null).discardUnconfirmed(dryRun)));
     }
 
     /** Stops sending, as {@link JdbcMailOutbox#pause} does. */

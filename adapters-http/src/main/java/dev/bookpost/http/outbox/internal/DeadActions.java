@@ -35,7 +35,8 @@ record DeadActions(BulkForm form) {
         DeadBatches.Plan plan = select(query, before, !sends).plan(visit.operations(), sends);
         BulkResult result = plan.result();
         if (sends && summary.emails() >= MOST_GROUPED) {
-            summary.setPossibleArrivals(select(query, before, true).plan(visit.operations(), false)
+            summary.setPossibleArrivals(select(query, before, true)
+                            .plan(visit.operations(), false)
                             .result()
                             .matched()
                     - result.matched());

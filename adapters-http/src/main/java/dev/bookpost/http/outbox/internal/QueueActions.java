@@ -21,11 +21,12 @@ record QueueActions(BulkForm form) {
         QueuedEmails.Count count = queued.count();
         int found = count.emails();
         SelectionSummary summary = new SelectionSummary(form);
-        queued.upTo(count.upTo()).forEachBatch(
-                Math.min(found, MailDesk.MOST_COUNTED - 1),
-                batch -> summary.add(batch.stream()
-                        .map(email -> new SelectionSummary.Item(email, "", email.uncertain(), false))
-                        .toList()));
+        queued.upTo(count.upTo())
+                .forEachBatch(
+                        Math.min(found, MailDesk.MOST_COUNTED - 1),
+                        batch -> summary.add(batch.stream()
+                                .map(email -> new SelectionSummary.Item(email, "", email.uncertain(), false))
+                                .toList()));
         List<String> lines = form.remarks(found);
         if (isRepeated) {
             lines.addFirst(visit.text("check.discard.stale"));
@@ -37,8 +38,7 @@ record QueueActions(BulkForm form) {
             lines.add(visit.text("check.cut", summary.emails()));
         }
         BulkPage.Confirmation confirmation = new BulkPage.Confirmation(
-                form.fieldsFor(query, Map.of("upTo", count.upTo(), "matched", found)),
-                form.text(".button", found));
+                form.fieldsFor(query, Map.of("upTo", count.upTo(), "matched", found)), form.text(".button", found));
         return new BulkPage(
                         form,
                         form.text("", found),
@@ -59,7 +59,8 @@ record QueueActions(BulkForm form) {
             throw ConsoleError.invalid("fault.unreadable", upTo == null ? "upTo" : "matched");
         }
         try {
-            BulkResult result = new QueuedEmails(visit.operations(), query, form.subject()).discard(new QueuedEmails.Count(matched, upTo));
+            BulkResult result = new QueuedEmails(visit.operations(), query, form.subject())
+                    .discard(new QueuedEmails.Count(matched, upTo));
             // The search stays, or the next "Discard all" would take the emails that it left out.
             return visit.redirect(
                     "/mails" + visit.search().with("discarded", result.done()).queryString());

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
+import dev.bookpost.domain.outbox.internal.storage.Portions;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -44,8 +45,7 @@ public record FloodQueries(
     /** Returns those of the emails that were withdrawn or discarded, or have expired. */
     Set<UUID> cancelled(DSLContext db, List<UUID> ids) {
         Set<UUID> found = new HashSet<>();
-        for (int start = 0; start < ids.size(); start += IDS_PER_QUERY) {
-            List<UUID> batch = ids.subList(start, Math.min(start + IDS_PER_QUERY, ids.size()));
+        for (List<UUID> batch : Portions.ofSize(ids, IDS_PER_QUERY)) {
             found.addAll(db.select(id)
                     .from(emails)
                     .where(id.in(batch), state.in(CANCELLED))

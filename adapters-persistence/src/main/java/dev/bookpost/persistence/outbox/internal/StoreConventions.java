@@ -3,13 +3,8 @@ package dev.bookpost.persistence.outbox.internal;
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.InvalidCursorException;
-import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
-import dev.bookpost.domain.outbox.internal.replies.Captures;
-import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress.Source;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -21,7 +16,6 @@ import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** What the stores must agree on, whatever their SQL. */
 @NullMarked
@@ -53,8 +47,6 @@ public final class StoreConventions {
         }
     };
 
-    private static final String DOES_NOT_EXIST = "Bounced: the address does not exist";
-
     private StoreConventions() {}
 
     /** Stores a shared number in the time column of the alerts' table, which therefore needs no migration. */
@@ -74,43 +66,6 @@ public final class StoreConventions {
         } catch (NumberFormatException e) {
             throw new InvalidCursorException(e);
         }
-    }
-
-    /**
-     * Takes an email whose address was reported not to exist. A mail server says that at RCPT, with a 5xx. A provider
-     * reports its suppression list with an HTTP 4xx or an event, which has no code.
-     */
-    public static boolean wasRefusedAtRcpt(Mail mail) {
-        return mail.log().getLast().code() >= 500;
-    }
-
-    /** Takes an email that ended as sent. A capture does not show that its suppressed address exists. */
-    public static boolean liftsRefusal(Mail mail) {
-        return mail.suppressed() && !Captures.wasCaptured(mail);
-    }
-
-    /** Returns the reason that is stored with the suppression after a hard bounce. */
-    public static String hardBounceReply(@Nullable String status, BounceDetails details) {
-        if (details.saysOnlyListed(status)) {
-            return "The address is on the provider's suppression list";
-        }
-        return DOES_NOT_EXIST + (status == null ? " or is on the provider's suppression list" : " (" + status + ")");
-    }
-
-    /** Returns why an address is suppressed. A provider also lists the addresses that do not exist, and then that is the reason. */
-    public static Source sourceOf(String reply, boolean isOnlyRefused, boolean isListed, boolean wasNotSent) {
-        if (wasNotSent || (isListed && !reply.startsWith(DOES_NOT_EXIST))) {
-            return Source.LISTED;
-        }
-        return isOnlyRefused ? Source.REFUSED : Source.BOUNCED;
-    }
-
-    /**
-     * Returns the dispatcher under which a quota from an event is stored among the providers' reports. That row is written
-     * as already outdated, so that no release shows it as a running dispatcher's.
-     */
-    public static UUID quotaReporter(String provider) {
-        return UUID.nameUUIDFromBytes(provider.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Combines the reports of the running dispatchers. */

@@ -83,7 +83,9 @@ public record CurrentDetails(Transactions transactions, Approvals approvals, Clo
     private static Set<String> suppressedAmong(Transaction tx, List<EmailAddress> addresses) {
         return tx
                 .mailDesk()
-                .suppressedAmong(addresses.stream().map(EmailAddress::value).toList())
+                .internal()
+                .suppressions()
+                .among(addresses.stream().map(EmailAddress::value).toList())
                 .stream()
                 .map(SuppressedAddress::address)
                 .collect(Collectors.toSet());

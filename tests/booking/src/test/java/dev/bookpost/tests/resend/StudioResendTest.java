@@ -139,7 +139,8 @@ class StudioResendTest {
         String replaced = resend(OWNER, original).expect(201).text("id");
         resend(OWNER, original).expect(201);
         STUDIO.db.execute(
-                "update email_outbox set dead = true, reason = 'REFUSED', group_key = null where id = ?::uuid", replaced);
+                "update email_outbox set dead = true, reason = 'REFUSED', group_key = null where id = ?::uuid",
+                replaced);
         return replaced;
     }
 

@@ -83,8 +83,8 @@ abstract class DeskContract extends StoreFixture {
 
         CompletableFuture<BulkResult> discarded = desk(desk -> {
             desk.requeue(List.of(id), UUID.randomUUID(), OPERATOR);
-            CompletableFuture<BulkResult> waiting =
-                    CompletableFuture.supplyAsync(() -> new DeadBatches(ANY_DEAD, null).discard(operations(), false, 10));
+            CompletableFuture<BulkResult> waiting = CompletableFuture.supplyAsync(
+                    () -> new DeadBatches(ANY_DEAD, null).discard(operations(), false, 10));
             Eventually.until(database::hasLockWait);
             return waiting;
         });
@@ -273,8 +273,12 @@ abstract class DeskContract extends StoreFixture {
 
         try (Connection open = begin()) {
             outbox.enqueue(open, welcome(ANN));
-            assertThat(new DeadBatches(ANY_DEAD, null).requeue(operations(), false, 600).done()).isEqualTo(600);
-            assertThat(new DeadBatches(ANY_DEAD, null).discard(operations(), false, Integer.MAX_VALUE)
+            assertThat(new DeadBatches(ANY_DEAD, null)
+                            .requeue(operations(), false, 600)
+                            .done())
+                    .isEqualTo(600);
+            assertThat(new DeadBatches(ANY_DEAD, null)
+                            .discard(operations(), false, Integer.MAX_VALUE)
                             .done())
                     .isEqualTo(501);
             open.commit();

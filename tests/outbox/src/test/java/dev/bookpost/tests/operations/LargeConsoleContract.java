@@ -197,7 +197,7 @@ public abstract class LargeConsoleContract extends StoreFixture {
     private long readsOfRetention() {
         reads.set(0);
         counting((OperatorStore) database.store).manage(desk -> {
-            ResendRepository kept = desk.resends().orElseThrow();
+            ResendRepository kept = desk.internal().resends().orElseThrow();
             return List.of(
                     kept.shorten(KeepPolicy.of(WEEK, WEEK, Set.of()), 500), kept.deleteEnded(Instant.EPOCH, 500));
         });

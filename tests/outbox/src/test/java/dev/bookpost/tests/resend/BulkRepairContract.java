@@ -163,7 +163,8 @@ abstract class BulkRepairContract extends OpenLossContract {
         MailOutboxEndpoint endpoint = new MailOutboxEndpoint(
                 new StaticListableBeanFactory(Map.of("outbox", outbox)).getBeanProvider(JdbcMailOutbox.class));
 
-        assertThat(endpoint.act("requeue", id, null, null, null, null, null, null, null, null, null, null, null, null, null))
+        assertThat(endpoint.act(
+                        "requeue", id, null, null, null, null, null, null, null, null, null, null, null, null, null))
                 .isEqualTo(Map.of("done", false, "reason", ActionResult.SUPERSEDED));
         assertThat(deliver()).hasSize(1);
     }

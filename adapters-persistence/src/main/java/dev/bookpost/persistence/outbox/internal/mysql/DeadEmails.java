@@ -33,9 +33,11 @@ record DeadEmails(DSLContext db) {
         Condition also = DSL.and(
                 EMAIL.SEQ.gt(afterSeq),
                 filter.deadBefore() == null ? DSL.noCondition() : EMAIL.NEXT_ATTEMPT_AT.lt(filter.deadBefore()));
-        List<UUID> ids = filter.ids() == null ? search.first(also, SortOrder.ASC, limit) : List.copyOf(Set.copyOf(filter.ids()));
+        List<UUID> ids =
+                filter.ids() == null ? search.first(also, SortOrder.ASC, limit) : List.copyOf(Set.copyOf(filter.ids()));
         List<RequeueRule.Facts> found = Sql.batches(ids).stream()
-                .flatMap(batch -> factsOf(EMAIL.ID.in(batch).and(search.matches()).and(also)).stream())
+                .flatMap(batch ->
+                        factsOf(EMAIL.ID.in(batch).and(search.matches()).and(also)).stream())
                 .sorted(Comparator.comparingLong(RequeueRule.Facts::seq))
                 .limit(limit)
                 .toList();
@@ -45,14 +47,16 @@ record DeadEmails(DSLContext db) {
     private Set<UUID> followedOnlyByStopped(List<UUID> ids) {
         Email dead = EMAIL.as("stopped");
         return Sql.batches(ids).stream()
-                .flatMap(batch -> MysqlOutboxStore.floods(EMAIL).followedOnlyByStopped(db, batch, dead, isCopy(dead)).stream())
+                .flatMap(batch ->
+                        MysqlOutboxStore.floods(EMAIL).followedOnlyByStopped(db, batch, dead, isCopy(dead)).stream())
                 .collect(Collectors.toSet());
     }
 
     private List<RequeueRule.Facts> factsOf(Condition byKey) {
         Condition hasLaterEmail =
                 lastSeqInGroup(true).gt(EMAIL.SEQ).or(lastSeqInGroup(false).gt(EMAIL.SEQ));
-        Condition isSuppressed = DSL.exists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)));
+        Condition isSuppressed =
+                DSL.exists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)));
         return db.select(
                         EMAIL.ID,
                         EMAIL.SEQ,

@@ -12,7 +12,6 @@ import dev.bookpost.domain.outbox.Publication;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.persistence.Json;
-import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -64,15 +63,7 @@ record EmailWrites(DSLContext db) {
                 .where(EMAIL.ID.in(ids))
                 .execute();
         new Contents(db).deleteIfUnused(contents);
-        Suppressions suppressions = new Suppressions(db);
-        if (progress.reason() == Reason.NO_SUCH_ADDRESS) {
-            mails.forEach(suppressions::addRecipientOf);
-        } else if (progress.state() == MailState.SENT) {
-            mails.stream()
-                    .filter(StoreConventions::liftsRefusal)
-                    .map(Mail::recipient)
-                    .forEach(suppressions::liftRefusal);
-        }
+        mails.forEach(new MysqlSuppressions(db)::updateAfter);
     }
 
     private UpdateSetMoreStep<?> advance(MailProgress progress, List<Mail> mails) {

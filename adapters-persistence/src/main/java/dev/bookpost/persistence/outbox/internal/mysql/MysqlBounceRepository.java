@@ -8,7 +8,6 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
-import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -71,13 +70,7 @@ record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepo
                     .set(BOUNCE.RECEIVED_AT, Sql.NOW)
                     .execute();
             if (type == BounceType.HARD) {
-                new Suppressions(db)
-                        .add(
-                                recipient,
-                                emailId,
-                                StoreConventions.hardBounceReply(status, details),
-                                false,
-                                details.isListed());
+                new MysqlSuppressions(db).addBounced(recipient, emailId, null, status, details);
             }
             return true;
         });

@@ -2,7 +2,6 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
-import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.BusyRecipient;
@@ -22,7 +21,8 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
+import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
+import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The outbox as operators see it, inside an open transaction. */
 @NullMarked
-record MysqlMailDesk(DSLContext db) implements MailDesk {
+record MysqlMailDesk(DSLContext db) implements MailDesk, InternalDesk {
 
     @Override
     public Page<TrackedMail> list(@Nullable Set<MailState> states, Filter filter, Page.Request page) {
@@ -254,8 +254,13 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
     }
 
     @Override
-    public Optional<LossRepository> losses() {
-        return Optional.of(new MysqlLossRepository(db));
+    public LossRepository losses() {
+        return new MysqlLossRepository(db);
+    }
+
+    @Override
+    public InternalDesk internal() {
+        return this;
     }
 
     @Override
@@ -270,46 +275,17 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public Page<Suppression> suppressions(Page.Request page) {
-        List<Suppression> rows = db.selectFrom(SUPPRESSION)
-                .where(page.after() == null ? DSL.noCondition() : SUPPRESSION.RECIPIENT.gt(page.after()))
-                .orderBy(SUPPRESSION.RECIPIENT)
-                .limit(page.limit() + 1)
-                .fetch(row ->
-                        new Suppression(row.getRecipient(), row.getReply(), row.getSuppressedAt(), row.getEmailId()));
-        return Page.of(rows, page, Suppression::address);
+        return new MysqlSuppressions(db).list(page);
     }
 
     @Override
-    public Page<SuppressedAddress> searchSuppressed(String text, Page.Request page) {
-        return new Suppressions(db).search(text, page);
-    }
-
-    @Override
-    public List<SuppressedAddress> suppressedAmong(Collection<String> addresses) {
-        return new Suppressions(db).among(addresses);
+    public SuppressionRepository suppressions() {
+        return new MysqlSuppressions(db);
     }
 
     @Override
     public boolean liftSuppression(EmailAddress address) {
-        return db.deleteFrom(SUPPRESSION)
-                        .where(SUPPRESSION.RECIPIENT.eq(address.value()))
-                        .execute()
-                > 0;
-    }
-
-    @Override
-    public int liftRefusals(Collection<UUID> ids) {
-        return new Suppressions(db).liftRefusals(ids);
-    }
-
-    @Override
-    public List<String> unblockableAddresses(Instant since, Instant upTo, String afterAddress, int limit) {
-        return new Suppressions(db).unblockable(since, upTo, afterAddress, limit);
-    }
-
-    @Override
-    public void liftSuppressions(List<String> addresses) {
-        new Suppressions(db).lift(addresses);
+        return new MysqlSuppressions(db).liftOne(address.value());
     }
 
     @Override

@@ -133,7 +133,7 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
 
     @Override
     public boolean isOnlyRefused(String recipient) {
-        return new Suppressions(db).isOnlyRefused(recipient);
+        return new MysqlSuppressions(db).isOnlyRefused(recipient);
     }
 
     @Override

@@ -7,7 +7,6 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EM
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.PROVIDER;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.TALLY;
 
-import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
@@ -19,7 +18,6 @@ import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
 import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
 import dev.bookpost.persistence.outbox.internal.Autocommit;
@@ -162,11 +160,6 @@ public final class MysqlOutboxStore implements OperatorStore {
     @Override
     public <R> R manage(Function<MailDesk, R> work) {
         return transactions.call(db -> work.apply(new MysqlMailDesk(db)));
-    }
-
-    @Override
-    public boolean requeue(UUID id) {
-        return manage(desk -> RequeueRule.requeue(desk, id, false, APPLICATION)) == ActionResult.DONE;
     }
 
     @Override

@@ -3,10 +3,10 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static java.util.Objects.requireNonNull;
 
+import dev.bookpost.domain.outbox.internal.storage.Portions;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -170,10 +170,6 @@ final class Sql {
     }
 
     static <T> List<List<T>> batches(List<T> rows) {
-        List<List<T>> batches = new ArrayList<>();
-        for (int start = 0; start < rows.size(); start += ROWS_PER_STATEMENT) {
-            batches.add(rows.subList(start, Math.min(start + ROWS_PER_STATEMENT, rows.size())));
-        }
-        return batches;
+        return Portions.ofSize(rows, ROWS_PER_STATEMENT);
     }
 }

@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
+import dev.bookpost.domain.outbox.internal.storage.Portions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -112,8 +113,8 @@ public abstract class SqlLossRepository implements LossRepository {
     @Override
     public Set<UUID> repairedAmong(List<UUID> ids) {
         Map<UUID, LossStatus> statuses = new HashMap<>();
-        for (int start = 0; start < ids.size() && hasLinks(); start += IDS_PER_STATEMENT) {
-            statuses.putAll(statusOf(ids.subList(start, Math.min(start + IDS_PER_STATEMENT, ids.size()))));
+        if (!ids.isEmpty() && hasLinks()) {
+            Portions.ofSize(ids, IDS_PER_STATEMENT).forEach(batch -> statuses.putAll(statusOf(batch)));
         }
         statuses.values().removeIf(status -> !status.isRepaired());
         return statuses.keySet();

@@ -1,6 +1,6 @@
 package dev.bookpost.application.outbox.internal.operations;
 
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -15,27 +15,28 @@ import org.jspecify.annotations.NullMarked;
 public record BulkUnblock(Operations operations, Instant since, Instant upTo) {
     /** Counts the addresses that {@link #apply} would unblock. */
     public int count() {
-        return inBatches((desk, addresses) -> {});
+        return inBatches((suppressions, addresses) -> {});
     }
 
     /** Unblocks the addresses, and returns how many there were. */
     public int apply() {
         operations.operator().requireMayChange();
-        int unblocked = inBatches(MailDesk::liftSuppressions);
+        int unblocked = inBatches(SuppressionRepository::lift);
         if (unblocked > 0) {
             operations.log(Operations.OtherChange.BULK_LIFTED);
         }
         return unblocked;
     }
 
-    private int inBatches(BiConsumer<MailDesk, List<String>> action) {
+    private int inBatches(BiConsumer<SuppressionRepository, List<String>> action) {
         int total = 0;
         List<String> batch = List.of();
         do {
             String after = batch.isEmpty() ? "" : batch.getLast();
             batch = operations.transactions().manage(desk -> {
-                List<String> addresses = desk.unblockableAddresses(since, upTo, after, Operations.BATCH);
-                action.accept(desk, addresses);
+                SuppressionRepository suppressions = desk.internal().suppressions();
+                List<String> addresses = suppressions.unblockable(since, upTo, after, Operations.BATCH);
+                action.accept(suppressions, addresses);
                 return addresses;
             });
             total += batch.size();

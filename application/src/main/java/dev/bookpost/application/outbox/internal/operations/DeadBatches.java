@@ -110,13 +110,15 @@ public record DeadBatches(
         AtomicInteger lifted = new AtomicInteger();
         forEachBatch(transactions, limit, true, batch -> {
             batch.values().removeIf(ActionResult.DONE::equals);
-            lifted.addAndGet(transactions.manage(desk -> desk.liftRefusals(batch.keySet())));
+            lifted.addAndGet(
+                    transactions.manage(desk -> desk.internal().suppressions().liftRefusals(batch.keySet())));
         });
         return lifted.get();
     }
 
     /** Applies an action, which returns how many emails it changed, to those that are not skipped. */
-    private BulkResult inBatches(DeskTransactions transactions, int limit, boolean requeues, ToIntFunction<List<UUID>> action) {
+    private BulkResult inBatches(
+            DeskTransactions transactions, int limit, boolean requeues, ToIntFunction<List<UUID>> action) {
         Map<ActionResult, Integer> counts = new EnumMap<>(ActionResult.class);
         int matched = forEachBatch(transactions, limit, requeues, batch -> {
             List<UUID> ids = new ArrayList<>();
@@ -137,7 +139,8 @@ public record DeadBatches(
     }
 
     /** Passes on what would become of each email, oldest first, and returns how many there were. */
-    private int forEachBatch(DeskTransactions transactions, int limit, boolean requeues, Consumer<Map<UUID, ActionResult>> work) {
+    private int forEachBatch(
+            DeskTransactions transactions, int limit, boolean requeues, Consumer<Map<UUID, ActionResult>> work) {
         int matched = 0;
         long lastSeq = 0;
         while (matched < limit) {
@@ -160,7 +163,8 @@ public record DeadBatches(
     }
 
     private SequencedMap<UUID, ActionResult> judge(MailDesk desk, List<DeadMail> batch, boolean requeues) {
-        List<DeadMail> emails = batch.stream().filter(mail -> mail.seq() <= upToSeq).toList();
+        List<DeadMail> emails =
+                batch.stream().filter(mail -> mail.seq() <= upToSeq).toList();
         SequencedMap<UUID, ActionResult> results = new LinkedHashMap<>();
         emails.forEach(mail -> results.put(mail.id(), ActionResult.DONE));
         List<UUID> ids = List.copyOf(results.keySet());

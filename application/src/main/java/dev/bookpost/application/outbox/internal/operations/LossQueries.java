@@ -69,15 +69,12 @@ public record LossQueries(DeskTransactions transactions) {
     public Map<UUID, LossStatus> statusOf(List<UUID> ids) {
         return ids.isEmpty()
                 ? Map.of()
-                : transactions.manage(desk ->
-                        desk.losses().map(losses -> losses.statusOf(ids)).orElse(Map.of()));
+                : transactions.manage(desk -> desk.internal().losses().statusOf(ids));
     }
 
     /** Returns those of the emails whose recipient has a later one with the same reference, which no group keeps in order. */
     public Set<UUID> withLaterOfSameReference(List<TrackedMail> emails) {
-        return transactions.manage(desk -> desk.losses()
-                .map(losses -> losses.withLaterOfSameReference(emails))
-                .orElse(Set.of()));
+        return transactions.manage(desk -> desk.internal().losses().withLaterOfSameReference(emails));
     }
 
     private <R> R read(Function<ProblemRepository, R> query, R ifUnknown) {

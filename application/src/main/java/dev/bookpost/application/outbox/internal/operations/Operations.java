@@ -334,7 +334,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     /** Whether {@link #discard} would take the email now. */
     public boolean canDiscard(TrackedMail email) {
         return email.state() == MailState.SENDING
-                ? transactions.manage(MailDesk::withEndedLease).contains(email.id())
+                ? transactions.manage(desk -> desk.internal().withEndedLease()).contains(email.id())
                 : email.finishedAt() == null;
     }
 
@@ -371,7 +371,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     /** Discards the emails in as many transactions as their size requires, and returns how many the action took. */
     int discard(List<UUID> ids, ToIntBiFunction<MailDesk, List<UUID>> action) {
         int discarded = 0;
-        for (List<UUID> portion : transactions.manage(desk -> desk.inPortions(ids))) {
+        for (List<UUID> portion : transactions.manage(desk -> desk.internal().inPortions(ids))) {
             discarded += change(desk -> action.applyAsInt(desk, portion));
             portion.forEach(onDiscard);
         }

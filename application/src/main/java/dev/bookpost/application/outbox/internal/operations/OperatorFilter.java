@@ -69,7 +69,10 @@ public record OperatorFilter(
     public EmailQuery query(Reader reader, Function<String, Instant> timeParser) {
         MailDesk.Filter filter = new MailDesk.Filter(
                 kind,
-                reader.read("recipient", recipient, text -> List.of(canonical(text).orElseThrow(IllegalArgumentException::new))),
+                reader.read(
+                        "recipient",
+                        recipient,
+                        text -> List.of(canonical(text).orElseThrow(IllegalArgumentException::new))),
                 reader.read("reference", reference, References::toId),
                 reader.read("since", since, timeParser));
         return EmailQuery.of(filter).enqueuedBefore(reader.read("before", before, timeParser));

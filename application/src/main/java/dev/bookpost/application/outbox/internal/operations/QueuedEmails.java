@@ -4,7 +4,6 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.util.HashSet;
@@ -126,7 +125,8 @@ public record QueuedEmails(
     /** Returns a query for the emails whose lease has ended, if there are any, and one for the waiting emails. */
     private List<EmailQuery> queries() {
         EmailQuery waiting = query.in(Set.of(MailState.PENDING, MailState.PUBLISHED));
-        Set<UUID> abandoned = new HashSet<>(operations.transactions().manage(MailDesk::withEndedLease));
+        Set<UUID> abandoned = new HashSet<>(
+                operations.transactions().manage(desk -> desk.internal().withEndedLease()));
         if (query.ids() != null) {
             abandoned.retainAll(query.ids());
         }

@@ -19,7 +19,7 @@ public record SuppressedAddresses(DeskTransactions transactions, Operator operat
     /** Returns those that contain the text, in alphabetical order. */
     public Page<SuppressedAddress> search(String text, Page.Request page) {
         return transactions
-                .manage(desk -> desk.searchSuppressed(text.toLowerCase(Locale.ROOT), page))
+                .manage(desk -> desk.internal().suppressions().search(text.toLowerCase(Locale.ROOT), page))
                 .map(this::masked);
     }
 
@@ -29,7 +29,7 @@ public record SuppressedAddresses(DeskTransactions transactions, Operator operat
                 addresses.stream().filter(address -> !address.isEmpty()).collect(Collectors.toSet());
         return known.isEmpty()
                 ? Map.of()
-                : transactions.manage(desk -> desk.suppressedAmong(known)).stream()
+                : transactions.manage(desk -> desk.internal().suppressions().among(known)).stream()
                         .collect(Collectors.toMap(SuppressedAddress::address, this::masked));
     }
 

@@ -51,7 +51,7 @@ record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, Mail
 
     /** Throws {@link ResendRefusedException} if the store cannot resend at all. */
     static Copier open(MailDesk desk, ServiceEmails service, MailPreview preview) {
-        ResendRepository store = desk.resends().orElseThrow(ResendRefusal.NOT_KEPT::exception);
+        ResendRepository store = desk.internal().resends().orElseThrow(ResendRefusal.NOT_KEPT::exception);
         ResendRefusal.NO_PRIVILEGE.throwIf(!store.isReadable());
         return new Copier(desk, store, service, preview);
     }
@@ -148,8 +148,8 @@ record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, Mail
     }
 
     boolean isOpen(UUID id) {
-        return desk.losses()
-                .orElseThrow()
+        return desk.internal()
+                .losses()
                 .statusOf(List.of(id))
                 .getOrDefault(id, LossStatus.NONE)
                 .isOpen();

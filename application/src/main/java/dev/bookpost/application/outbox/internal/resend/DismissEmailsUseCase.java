@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.internal.resend.LoggedAction;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,7 @@ public record DismissEmailsUseCase(DeskTransactions transactions, Operator opera
 
     /** The locks make an operator who is resending the same emails either wait, or finish first. */
     private LossReport dismiss(MailDesk desk, LossSelection selection, List<UUID> ids, UUID entry) {
-        ResendRepository store = desk.resends().orElseThrow();
+        ResendRepository store = desk.internal().resends().orElseThrow();
         Set<UUID> locked = store.lock(ids);
         List<LossSelection.Selected> open = selection.matching(desk, ids);
         List<UUID> finished = open.stream()
@@ -62,7 +63,7 @@ public record DismissEmailsUseCase(DeskTransactions transactions, Operator opera
                 .filter(locked::contains)
                 .toList();
         if (!finished.isEmpty()) {
-            desk.losses().orElseThrow().dismiss(finished);
+            desk.internal().losses().dismiss(finished);
             store.log(entry, operator.name(), LoggedAction.DISMISSED, finished.size());
         }
         return reportOf(finished.size(), open.size());

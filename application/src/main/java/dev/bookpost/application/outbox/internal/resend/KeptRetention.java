@@ -26,7 +26,8 @@ public record KeptRetention(DeskTransactions transactions, KeepPolicy policy, Du
         if (sendsEmails && policy.isExplicit()) {
             shorten();
         }
-        repeatWhile(() -> transactions.manage(desk -> desk.resends()
+        repeatWhile(() -> transactions.manage(desk -> desk.internal()
+                .resends()
                 .filter(kept -> kept.deleteEnded(desk.now().minus(retention), BATCH))
                 .isPresent()));
     }
@@ -35,7 +36,8 @@ public record KeptRetention(DeskTransactions transactions, KeepPolicy policy, Du
         AtomicInteger emails = new AtomicInteger();
         try {
             repeatWhile(() -> {
-                ResendRepository.Shortened batch = transactions.manage(desk -> desk.resends()
+                ResendRepository.Shortened batch = transactions.manage(desk -> desk.internal()
+                        .resends()
                         .map(kept -> kept.shorten(policy, BATCH))
                         .orElse(new ResendRepository.Shortened(0, false)));
                 emails.addAndGet(batch.emails());

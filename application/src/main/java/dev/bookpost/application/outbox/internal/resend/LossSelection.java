@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
+import dev.bookpost.domain.outbox.internal.storage.Portions;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,7 +23,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +66,7 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
     }
 
     private void forEachBatch(DeskTransactions transactions, List<UUID> ids, Consumer<List<Selected>> work) {
-        batches(ids, BATCH).forEach(batch -> work.accept(transactions.manage(desk -> matching(desk, batch))));
+        Portions.ofSize(ids, BATCH).forEach(batch -> work.accept(transactions.manage(desk -> matching(desk, batch))));
     }
 
     /**
@@ -76,15 +76,15 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
     void forEachOldestFirst(DeskTransactions transactions, int size, Consumer<List<UUID>> work) {
         Listed listed = transactions.manage(this::list);
         if (!listed.isCut()) {
-            batches(oldestFirst(transactions, listed.ids()), size).forEach(work);
+            Portions.ofSize(oldestFirst(transactions, listed.ids()), size).forEach(work);
             return;
         }
         long lastSeq = 0;
         while (lastSeq < query.upToSeq()) {
             long afterSeq = lastSeq;
             LossRepository.Window window =
-                    transactions.manage(desk -> desk.losses().orElseThrow().nextUndelivered(afterSeq, query.upToSeq()));
-            batches(oldestFirst(transactions, window.ids()), size).forEach(work);
+                    transactions.manage(desk -> desk.internal().losses().nextUndelivered(afterSeq, query.upToSeq()));
+            Portions.ofSize(oldestFirst(transactions, window.ids()), size).forEach(work);
             lastSeq = window.lastSeq();
         }
     }
@@ -101,8 +101,7 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
 
     /** Returns those of the emails that are chosen and still open, newest first. */
     List<Selected> matching(MailDesk desk, Collection<UUID> ids) {
-        Map<UUID, LossStatus> statuses =
-                new HashMap<>(desk.losses().map(losses -> losses.statusOf(ids)).orElse(Map.of()));
+        Map<UUID, LossStatus> statuses = new HashMap<>(desk.internal().losses().statusOf(ids));
         statuses.values()
                 .removeIf(status -> !status.isOpenSince(shownAt) || !filter.matches(requireNonNull(status.loss())));
         if (query.ids() != null) {
@@ -128,11 +127,5 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
                 ? List.of()
                 : desk.search(query.among(ids), new Page.Request(null, ids.size()))
                         .items();
-    }
-
-    static List<List<UUID>> batches(List<UUID> ids, int size) {
-        return IntStream.iterate(0, start -> start < ids.size(), start -> start + size)
-                .mapToObj(start -> ids.subList(start, Math.min(start + size, ids.size())))
-                .toList();
     }
 }

@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.LoggedAction;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
+import dev.bookpost.domain.outbox.internal.storage.Portions;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -125,7 +126,7 @@ public record ResendEmailsUseCase(
                 .map(TrackedMail::id)
                 .toList();
         Map<UUID, ResendRefusal> skipped = new HashMap<>();
-        for (List<UUID> ids : LossSelection.batches(oldestFirst, BATCH)) {
+        for (List<UUID> ids : Portions.ofSize(oldestFirst, BATCH)) {
             skipped.putAll(inTransaction(copier -> {
                 ResendBatch batch = new ResendBatch(copier, selection, false, ids);
                 batch.plan();

@@ -58,7 +58,8 @@ public final class RequeueRule {
             DeadFilter filter,
             LossRepository losses,
             Function<List<UUID>, Set<UUID>> followedOnlyByStopped) {
-        List<UUID> followed = emails.stream().filter(Facts::hasLaterEmail).map(Facts::id).toList();
+        List<UUID> followed =
+                emails.stream().filter(Facts::hasLaterEmail).map(Facts::id).toList();
         Set<UUID> superseded = new HashSet<>(followed);
         superseded.removeAll(followedOnlyByStopped.apply(followed));
         superseded.addAll(losses.repairedAmong(emails.stream().map(Facts::id).toList()));

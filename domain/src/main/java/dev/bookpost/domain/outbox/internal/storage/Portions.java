@@ -3,10 +3,11 @@ package dev.bookpost.domain.outbox.internal.storage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Splits work on contents, so that one transaction moves or deletes a limited number of bytes. MySQL logs every row that it changes,
+ * Splits work on many rows, so that one transaction moves or deletes a limited amount. MySQL logs every row that it changes,
  * twice for an update, and Group Replication refuses a transaction of over 150 MB.
  */
 @NullMarked
@@ -17,7 +18,14 @@ public final class Portions {
 
     private Portions() {}
 
-    /** Splits the rows into portions, in the same order. */
+    /** Splits the rows into portions of this many, in the same order. */
+    public static <T> List<List<T>> ofSize(List<T> rows, int size) {
+        return IntStream.iterate(0, start -> start < rows.size(), start -> start + size)
+                .mapToObj(start -> rows.subList(start, Math.min(start + size, rows.size())))
+                .toList();
+    }
+
+    /** Splits the rows into portions of at most {@link #MAX_BYTES}, in the same order. */
     public static <T> List<List<T>> of(List<T> rows, ToLongFunction<T> bytesOf) {
         List<List<T>> portions = new ArrayList<>();
         long bytes = 0;

@@ -115,7 +115,9 @@ public final class MailOutboxEndpoint {
         filter = given.reference() == null ? filter : filter.reference(given.reference());
         filter = given.kind() == null ? filter : filter.kind(given.kind());
         EmailQuery parsed = given.query();
-        filter = parsed.filter().since() == null ? filter : filter.since(parsed.filter().since());
+        filter = parsed.filter().since() == null
+                ? filter
+                : filter.since(parsed.filter().since());
         return parsed.before() == null ? filter : filter.before(parsed.before());
     }
 
@@ -170,7 +172,8 @@ public final class MailOutboxEndpoint {
         return rejectingBadInput(() -> {
             ActionFields.check(action, given, Boolean.TRUE.equals(dryRun));
             return switch (action) {
-                case "discard-queued" -> QueueDiscard.run(actions, filterOf(QueueDiscard.parse(filter)), dryRun, upTo, matched);
+                case "discard-queued" ->
+                    QueueDiscard.run(actions, filterOf(QueueDiscard.parse(filter)), dryRun, upTo, matched);
                 case "requeue-all" -> {
                     require(
                             !given.isEmpty() || Boolean.TRUE.equals(all),

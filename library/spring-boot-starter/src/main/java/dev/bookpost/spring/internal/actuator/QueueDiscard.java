@@ -33,7 +33,7 @@ final class QueueDiscard {
             @Nullable Boolean dryRun,
             @Nullable String upTo,
             @Nullable Integer matched) {
-        
+
         if (Boolean.TRUE.equals(dryRun)) {
             OutboxActions.Count count = actions.countQueued(filter);
             return new TreeMap<>(Map.of("matched", count.emails(), "discarded", 0, "upTo", count.upTo()));

@@ -1,0 +1,51 @@
+package dev.bookpost.persistence.outbox;
+
+import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
+import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
+import dev.bookpost.domain.outbox.internal.resend.LossRepository;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.NullMarked;
+
+/** The queries of {@link JooqMailDesk} that are not API. */
+@NullMarked
+record JooqInternalDesk(DSLContext db) implements InternalDesk {
+
+    @Override
+    public List<UUID> withEndedLease() {
+        return db.select(EMAIL_OUTBOX.ID)
+                .from(EMAIL_OUTBOX)
+                .where(
+                        EMAIL_OUTBOX.LEASE.isNotNull(),
+                        EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(JooqOutboxRepository.currentInstant()))
+                .limit(MailDesk.MOST_COUNTED)
+                .fetch(EMAIL_OUTBOX.ID);
+    }
+
+    /** PostgreSQL deletes large values without reading them, so one part is enough. */
+    @Override
+    public List<List<UUID>> inPortions(List<UUID> ids) {
+        return List.of(ids);
+    }
+
+    @Override
+    public SuppressionRepository suppressions() {
+        return new JooqSuppressions(db);
+    }
+
+    @Override
+    public LossRepository losses() {
+        return new JooqLossRepository(db);
+    }
+
+    @Override
+    public Optional<ResendRepository> resends() {
+        return Optional.of(new JooqResendRepository(db));
+    }
+}

@@ -1,0 +1,28 @@
+package dev.bookpost.domain.outbox.internal.desk;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.internal.resend.LossRepository;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The part of a {@link MailDesk} that is not API, inside the same transaction. A new query belongs here. No method has a default, so
+ * the project compiles only once PostgreSQL's store, MySQL's store and {@link StandInDesk} all have it.
+ */
+public interface InternalDesk {
+
+    /** Returns up to {@link MailDesk#MOST_COUNTED} emails that are still {@code SENDING} after their lease has ended. */
+    List<UUID> withEndedLease();
+
+    /** Splits the ids so that discarding one part deletes a limited number of bytes. */
+    List<List<UUID>> inPortions(List<UUID> ids);
+
+    SuppressionRepository suppressions();
+
+    LossRepository losses();
+
+    /** Returns the kept contents and copies. Only the built-in stores have them. */
+    Optional<ResendRepository> resends();
+}

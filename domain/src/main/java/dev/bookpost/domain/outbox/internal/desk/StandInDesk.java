@@ -1,0 +1,103 @@
+package dev.bookpost.domain.outbox.internal.desk;
+
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
+import dev.bookpost.domain.outbox.internal.resend.LossRepository;
+import dev.bookpost.domain.outbox.internal.resend.LossStatus;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** Answers for someone else's store, which has only the released methods of {@link MailDesk}. It knows of no losses or copies. */
+public record StandInDesk(MailDesk desk) implements InternalDesk, SuppressionRepository, LossRepository {
+
+    @Override
+    public List<UUID> withEndedLease() {
+        return List.of();
+    }
+
+    @Override
+    public List<List<UUID>> inPortions(List<UUID> ids) {
+        return List.of(ids);
+    }
+
+    @Override
+    public SuppressionRepository suppressions() {
+        return this;
+    }
+
+    @Override
+    public LossRepository losses() {
+        return this;
+    }
+
+    @Override
+    public Optional<ResendRepository> resends() {
+        return Optional.empty();
+    }
+
+    /** Filters only one page. */
+    @Override
+    public Page<SuppressedAddress> search(String text, Page.Request page) {
+        Page<MailDesk.Suppression> all = desk.suppressions(page);
+        return new Page<>(
+                all.items().stream()
+                        .filter(row -> row.address().contains(text))
+                        .map(row -> new SuppressedAddress(row, SuppressedAddress.Source.BOUNCED, false, false))
+                        .toList(),
+                all.next());
+    }
+
+    @Override
+    public List<SuppressedAddress> among(Collection<String> addresses) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> unblockable(Instant since, Instant upTo, String afterAddress, int limit) {
+        return List.of();
+    }
+
+    @Override
+    public void lift(List<String> addresses) {
+        addresses.forEach(address -> desk.liftSuppression(new EmailAddress(address)));
+    }
+
+    @Override
+    public int liftRefusals(Collection<UUID> emailIds) {
+        return 0;
+    }
+
+    @Override
+    public Map<UUID, LossStatus> statusOf(Collection<UUID> ids) {
+        return Map.of();
+    }
+
+    @Override
+    public Set<UUID> repairedAmong(List<UUID> ids) {
+        return Set.of();
+    }
+
+    @Override
+    public Window nextUndelivered(long afterSeq, long upToSeq) {
+        return new Window(List.of(), upToSeq);
+    }
+
+    @Override
+    public Set<UUID> withLaterOfSameReference(List<TrackedMail> emails) {
+        return Set.of();
+    }
+
+    @Override
+    public void dismiss(Collection<UUID> ids) {
+        throw new UnsupportedOperationException("This store has no losses to dismiss");
+    }
+}
