@@ -1,5 +1,5 @@
 @import dev.bookpost.domain.outbox.Attempt
-@import dev.bookpost.http.outbox.internal.EmailPage
+@import dev.bookpost.http.outbox.internal.email.EmailPage
 @import dev.bookpost.http.outbox.internal.Words
 @import java.util.List
 @param Words words

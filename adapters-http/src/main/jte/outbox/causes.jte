@@ -1,5 +1,5 @@
-@import dev.bookpost.http.outbox.internal.BulkAction
-@import dev.bookpost.http.outbox.internal.LossLines
+@import dev.bookpost.http.outbox.internal.bulk.BulkAction
+@import dev.bookpost.http.outbox.internal.overview.LossLines
 @import java.util.List
 @param LossLines losses
 !{var visit = losses.visit();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.EmailPage
+@import dev.bookpost.http.outbox.internal.email.EmailPage
 @param EmailPage shown
 !{var visit = shown.visit();}
 !{var words = visit.words();}

@@ -1,6 +1,6 @@
 @import dev.bookpost.application.outbox.internal.operations.Operations.Tab
-@import dev.bookpost.http.outbox.internal.EmailExport
-@import dev.bookpost.http.outbox.internal.ListPage
+@import dev.bookpost.http.outbox.internal.list.EmailExport
+@import dev.bookpost.http.outbox.internal.list.ListPage
 
 @param ListPage list
 !{var visit = list.visit();}

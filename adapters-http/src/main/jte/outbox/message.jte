@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.MessageFacts
+@import dev.bookpost.http.outbox.internal.inbox.MessageFacts
 @import dev.bookpost.http.outbox.internal.Words
 @param Words words
 @param MessageFacts facts

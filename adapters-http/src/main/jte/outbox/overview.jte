@@ -1,5 +1,5 @@
 @import dev.bookpost.domain.outbox.MailFlow
-@import dev.bookpost.http.outbox.internal.OverviewPage
+@import dev.bookpost.http.outbox.internal.overview.OverviewPage
 
 @import java.util.List
 @param OverviewPage overview

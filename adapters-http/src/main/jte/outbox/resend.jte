@@ -1,5 +1,5 @@
-@import dev.bookpost.http.outbox.internal.BulkForm
-@import dev.bookpost.http.outbox.internal.SelectionSummary
+@import dev.bookpost.http.outbox.internal.bulk.BulkForm
+@import dev.bookpost.http.outbox.internal.bulk.SelectionSummary
 @import dev.bookpost.http.outbox.internal.Visit
 @param Visit visit
 @param SelectionSummary summary

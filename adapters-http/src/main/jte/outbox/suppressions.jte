@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.SuppressionsPage
+@import dev.bookpost.http.outbox.internal.suppressions.SuppressionsPage
 @param SuppressionsPage list
 !{var visit = list.visit();}
 !{var words = visit.words();}

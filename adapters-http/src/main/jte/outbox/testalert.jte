@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.TestAlertPage
+@import dev.bookpost.http.outbox.internal.diagnostics.TestAlertPage
 @param TestAlertPage test
 !{var visit = test.visit();}
 !{var works = test.result().isDelivered();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.UnblockPage
+@import dev.bookpost.http.outbox.internal.suppressions.UnblockPage
 @param UnblockPage check
 !{var visit = check.visit();}
 !{var words = visit.words();}

@@ -12,7 +12,7 @@ import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.PayloadCipher;
-import dev.bookpost.http.outbox.internal.AlertWebhook;
+import dev.bookpost.http.outbox.internal.webhook.AlertWebhook;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.ImapBounceSource;

@@ -1,7 +1,7 @@
 package dev.bookpost.http.outbox;
 
 import dev.bookpost.domain.outbox.AlertChannel;
-import dev.bookpost.http.outbox.internal.AlertWebhook;
+import dev.bookpost.http.outbox.internal.webhook.AlertWebhook;
 import java.io.IOException;
 import java.net.URI;
 import org.jspecify.annotations.NullMarked;

@@ -10,7 +10,7 @@ import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.domain.outbox.internal.rules.AllowedRecipients;
-import dev.bookpost.http.outbox.internal.AlertWebhook;
+import dev.bookpost.http.outbox.internal.webhook.AlertWebhook;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.smtp.outbox.DkimKey;
 import dev.bookpost.smtp.outbox.MessageComposer;

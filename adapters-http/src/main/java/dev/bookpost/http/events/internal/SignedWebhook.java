@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.events.internal.WebhookEndpoint;
 import dev.bookpost.domain.outbox.internal.providers.RetryAfter;
-import dev.bookpost.http.outbox.internal.WebhookClient;
+import dev.bookpost.http.outbox.internal.webhook.WebhookClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -1,15 +1,26 @@
 package dev.bookpost.http.outbox.internal;
 
 import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.http.outbox.internal.bulk.BulkPage;
+import dev.bookpost.http.outbox.internal.bulk.UndeliveredActions;
+import dev.bookpost.http.outbox.internal.diagnostics.TestAlertPage;
+import dev.bookpost.http.outbox.internal.diagnostics.TestPage;
+import dev.bookpost.http.outbox.internal.email.EmailPage;
+import dev.bookpost.http.outbox.internal.inbox.CapturePage;
+import dev.bookpost.http.outbox.internal.inbox.InboxPage;
+import dev.bookpost.http.outbox.internal.list.EmailExport;
+import dev.bookpost.http.outbox.internal.list.ListPage;
+import dev.bookpost.http.outbox.internal.overview.OverviewPage;
+import dev.bookpost.http.outbox.internal.overview.Overviews;
+import dev.bookpost.http.outbox.internal.standalone.StandaloneConsole;
+import dev.bookpost.http.outbox.internal.suppressions.SuppressionsPage;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The console's pages, as a function from a visit to a response. It knows no HTTP server, and nothing about who may come in:
  * the booking service and {@link StandaloneConsole} each sign visitors in, and supply a {@link ConsoleHost}.
  */
-@NullMarked
 public final class Console {
 
     /**

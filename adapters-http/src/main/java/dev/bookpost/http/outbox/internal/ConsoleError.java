@@ -1,10 +1,8 @@
 package dev.bookpost.http.outbox.internal;
 
 import dev.bookpost.domain.outbox.ActionResult;
-import org.jspecify.annotations.NullMarked;
 
 /** A request that cannot be served, with the key of the text that tells the visitor why. */
-@NullMarked
 public final class ConsoleError extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -13,7 +11,7 @@ public final class ConsoleError extends RuntimeException {
     private final String key;
     private final String field;
 
-    ConsoleError(int status, String key) {
+    public ConsoleError(int status, String key) {
         this(status, key, "");
     }
 
@@ -24,16 +22,16 @@ public final class ConsoleError extends RuntimeException {
         this.field = field;
     }
 
-    static ConsoleError invalid(String key) {
+    public static ConsoleError invalid(String key) {
         return new ConsoleError(400, key);
     }
 
-    static ConsoleError invalid(String key, String field) {
+    public static ConsoleError invalid(String key, String field) {
         return new ConsoleError(400, key, field);
     }
 
     /** Returns the label of the invalid field, or its name if it has none. */
-    String field(Words words) {
+    public String field(Words words) {
         return switch (field) {
             case "q" -> words.text("console.search");
             case "kind" -> words.text("console.kind");
@@ -42,11 +40,11 @@ public final class ConsoleError extends RuntimeException {
         };
     }
 
-    static ConsoleError notFound() {
+    public static ConsoleError notFound() {
         return new ConsoleError(404, "refusal.not-found");
     }
 
-    static void requireDone(ActionResult result) {
+    public static void requireDone(ActionResult result) {
         switch (result) {
             case DONE -> {}
             case NOT_FOUND -> throw notFound();

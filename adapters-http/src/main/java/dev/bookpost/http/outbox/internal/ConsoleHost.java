@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** What differs between the programs that show the console. An instance serves one request. */
-@NullMarked
 public interface ConsoleHost {
 
     /** Returns the whole page around the console's HTML. A live page needs the script that refreshes it. */

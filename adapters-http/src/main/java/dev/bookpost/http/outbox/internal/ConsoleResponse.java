@@ -12,14 +12,12 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * What a host sends back, apart from the headers that it adds to every response.
  *
  * @param rest further parts of the body, which are produced while it is being sent
  */
-@NullMarked
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record ConsoleResponse(int status, Map<String, String> headers, byte[] body, Iterator<byte[]> rest) {
 
@@ -35,7 +33,7 @@ public record ConsoleResponse(int status, Map<String, String> headers, byte[] bo
             Pattern.compile("(?i)<(link|i?frame|fencedframe|object|embed)(?=[\\s/>])");
     private static final Pattern SAME_TAB = Pattern.compile("(?i)(target=[\"']?)_(self|top|parent)");
 
-    ConsoleResponse(int status, Map<String, String> headers, byte[] body) {
+    public ConsoleResponse(int status, Map<String, String> headers, byte[] body) {
         this(status, headers, body, Collections.emptyIterator());
     }
 
@@ -56,7 +54,7 @@ public record ConsoleResponse(int status, Map<String, String> headers, byte[] bo
                 }));
     }
 
-    ConsoleResponse followedBy(Iterator<byte[]> parts) {
+    public ConsoleResponse followedBy(Iterator<byte[]> parts) {
         return new ConsoleResponse(status, headers, body, parts);
     }
 
@@ -65,11 +63,11 @@ public record ConsoleResponse(int status, Map<String, String> headers, byte[] bo
         return CONNECTING_TAG.matcher(email).replaceAll("<param");
     }
 
-    static ConsoleResponse of(int status, String contentType, byte[] body) {
+    public static ConsoleResponse of(int status, String contentType, byte[] body) {
         return new ConsoleResponse(status, Map.of("Content-Type", contentType), body);
     }
 
-    static ConsoleResponse html(int status, String page) {
+    public static ConsoleResponse html(int status, String page) {
         return of(status, HTML, page.getBytes(UTF_8));
     }
 
@@ -78,7 +76,7 @@ public record ConsoleResponse(int status, Map<String, String> headers, byte[] bo
     }
 
     /** An email's HTML runs no script, fetches nothing, and opens its links in a new tab. */
-    static ConsoleResponse sandboxed(String email) {
+    public static ConsoleResponse sandboxed(String email) {
         return sandboxed(email, "");
     }
 
@@ -94,19 +92,19 @@ public record ConsoleResponse(int status, Map<String, String> headers, byte[] bo
                 .with("Referrer-Policy", "no-referrer");
     }
 
-    static ConsoleResponse plainText(byte[] text) {
+    public static ConsoleResponse plainText(byte[] text) {
         return of(200, "text/plain; charset=utf-8", text).with(POLICY, "sandbox; default-src 'none'");
     }
 
     /** Is never shown in the browser, whatever its type. */
-    static ConsoleResponse download(String fileName, byte[] content) {
+    public static ConsoleResponse download(String fileName, byte[] content) {
         String encoded = URLEncoder.encode(fileName, UTF_8).replace("+", "%20").replace("*", "%2A");
         return of(200, "application/octet-stream", content)
                 .with("Content-Disposition", "attachment; filename*=UTF-8''" + encoded)
                 .with(POLICY, "sandbox; default-src 'none'");
     }
 
-    ConsoleResponse with(String header, String value) {
+    public ConsoleResponse with(String header, String value) {
         Map<String, String> all = new LinkedHashMap<>(headers);
         all.put(header, value);
         return new ConsoleResponse(status, all, body, rest);

@@ -9,7 +9,6 @@ import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * What became of an email, in the words that a person would use. For example, an email whose state is {@code SENT} may have bounced.
@@ -17,7 +16,6 @@ import org.jspecify.annotations.NullMarked;
  * @param tone a CSS class
  * @param detail says why, or is empty
  */
-@NullMarked
 public record Outcome(String name, String tone, String icon, String detail) {
 
     /** Names the outcome for one visitor. */

@@ -5,11 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The values of a request's path, query and form. */
-@NullMarked
 public record Parameters(Map<String, List<String>> values) {
 
     private static final int MAX_LENGTH = 254;
@@ -17,13 +15,13 @@ public record Parameters(Map<String, List<String>> values) {
     private static final int MAX_SEARCH_LENGTH = 2_000;
 
     /** Returns the first value, or an empty string. */
-    String first(String name) {
+    public String first(String name) {
         List<String> all = all(name);
         return all.isEmpty() ? "" : all.getFirst();
     }
 
     /** Strips surrounding whitespace. Refuses what no stored value can be, so that the database never has to. */
-    List<String> all(String name) {
+    public List<String> all(String name) {
         boolean isSearch = name.equals(SEARCH); // which can be a whole line from a log
         List<String> all = values.getOrDefault(name, List.of()).stream()
                 .map(value -> isSearch ? value.replaceAll("\\s", " ") : value)
@@ -39,7 +37,7 @@ public record Parameters(Map<String, List<String>> values) {
     }
 
     /** Returns null for an empty value. The parser may throw anything. */
-    <T> @Nullable T parse(String name, String errorKey, Function<String, T> parser) {
+    public <T> @Nullable T parse(String name, String errorKey, Function<String, T> parser) {
         String text = first(name);
         try {
             return text.isEmpty() ? null : parser.apply(text);
@@ -48,7 +46,7 @@ public record Parameters(Map<String, List<String>> values) {
         }
     }
 
-    UUID id() {
+    public UUID id() {
         try {
             return UUID.fromString(first("id"));
         } catch (IllegalArgumentException e) {
@@ -56,7 +54,7 @@ public record Parameters(Map<String, List<String>> values) {
         }
     }
 
-    Page.Request page(int rows) {
+    public Page.Request page(int rows) {
         return new Page.Request(parse("cursor", "fault.unreadable", Function.identity()), rows);
     }
 }

@@ -11,6 +11,8 @@ import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
 import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
+import dev.bookpost.http.outbox.internal.overview.OverviewPage;
+import dev.bookpost.http.outbox.internal.search.Search;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -19,7 +21,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * One request to the console, from someone who has been let in.
@@ -28,7 +29,6 @@ import org.jspecify.annotations.NullMarked;
  * @param hiddenFields what the host needs in every form, such as its CSRF token
  * @param isRefresh whether the overview is refreshing itself
  */
-@NullMarked
 public record Visit(
         Operations operations,
         ConsoleHost host,
@@ -81,17 +81,17 @@ public record Visit(
         return mayReadContents() ? text : QuotedLinks.mask(text);
     }
 
-    Map<UUID, String> subjectsOf(List<TrackedMail> emails) {
+    public Map<UUID, String> subjectsOf(List<TrackedMail> emails) {
         return operations.subjects(host.preview(), emails);
     }
 
     /** Runs work with the visitor's rights, and turns a refusal into the error that explains it. */
-    <R> R resending(Function<ResendEmailsUseCase, R> work) {
+    public <R> R resending(Function<ResendEmailsUseCase, R> work) {
         return explainingRefusal(() -> work.apply(host.resends(operations)));
     }
 
     /** Like {@link #resending}, for dismissing emails. */
-    <R> R dismissing(Function<DismissEmailsUseCase, R> work) {
+    public <R> R dismissing(Function<DismissEmailsUseCase, R> work) {
         return explainingRefusal(() -> work.apply(DismissEmailsUseCase.of(operations)));
     }
 
@@ -105,19 +105,19 @@ public record Visit(
         }
     }
 
-    CapturedInbox inbox() {
+    public CapturedInbox inbox() {
         return operations.inbox(host.preview());
     }
 
-    ConsoleResponse redirect(String path) {
+    public ConsoleResponse redirect(String path) {
         return ConsoleResponse.redirect(path.isEmpty() ? home : link(path));
     }
 
-    ConsoleResponse page(String template, String title, Record model) {
+    public ConsoleResponse page(String template, String title, Record model) {
         return ConsoleResponse.html(200, host.layout(title, render(template, model), model instanceof OverviewPage));
     }
 
-    static String render(String template, Record model) {
+    public static String render(String template, Record model) {
         StringOutput html = new StringOutput();
         TEMPLATES.render("outbox/" + template + ".jte", model, html);
         return html.toString();

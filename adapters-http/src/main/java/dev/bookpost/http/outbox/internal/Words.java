@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param patterns returns the {@link MessageFormat} pattern for a key, or null if there is none
  */
-@NullMarked
 public record Words(Function<String, @Nullable String> patterns, Locale locale, ZoneId zone, Instant now) {
 
     /** Returns the text for a key. */
@@ -100,7 +98,7 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
     }
 
     /** Adds the meaning to a bounce's status code, and returns any other text unchanged. */
-    String explain(String status) {
+    public String explain(String status) {
         return meaningOf(status).map(meaning -> status + " " + meaning).orElse(status);
     }
 
@@ -177,11 +175,11 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
         return daysUntil(time) == 0 ? clock : withDay(time, clock);
     }
 
-    Instant startOf(LocalDate day) {
+    public Instant startOf(LocalDate day) {
         return day.atStartOfDay(zone).toInstant();
     }
 
-    LocalDate today() {
+    public LocalDate today() {
         return LocalDate.ofInstant(now, zone);
     }
 

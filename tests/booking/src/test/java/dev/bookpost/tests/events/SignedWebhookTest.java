@@ -6,7 +6,7 @@ import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.events.internal.WebhookEndpoint;
 import dev.bookpost.http.events.internal.SignedWebhook;
-import dev.bookpost.http.outbox.internal.AlertWebhook;
+import dev.bookpost.http.outbox.internal.webhook.AlertWebhook;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.network.Ports;

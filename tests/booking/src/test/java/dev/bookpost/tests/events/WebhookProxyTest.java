@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.outbox.internal.providers.Proxies;
-import dev.bookpost.http.outbox.internal.WebhookClient;
+import dev.bookpost.http.outbox.internal.webhook.WebhookClient;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.network.Ports;
 import dev.bookpost.tests.providers.TestCertificate;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.bookpost.http.outbox.internal.CapturePage;
+import dev.bookpost.http.outbox.internal.inbox.CapturePage;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;

@@ -1,0 +1,88 @@
+package dev.bookpost.http.outbox.internal.bulk;
+
+import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.http.outbox.internal.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.Visit;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says what an action on many emails will do, before it is done. For undelivered emails, it also shows the result.
+ *
+ * <p>A confirmed action continues even if a proxy ends the request before the action has finished.
+ *
+ * @param confirmation null if there is nothing to confirm
+ * @param rows the first few emails
+ * @param linksToSuppressions whether some emails are skipped until their addresses are unblocked
+ */
+public record BulkPage(
+        BulkForm form,
+        String title,
+        List<String> lines,
+        @Nullable Confirmation confirmation,
+        SelectionSummary summary,
+        List<Row> rows,
+        boolean linksToSuppressions) {
+
+    /**
+     * The form that confirms the action.
+     *
+     * @param fields select the same emails again
+     */
+    public record Confirmation(Map<String, List<String>> fields, String button) {}
+
+    /**
+     * One email.
+     *
+     * @param objection why it will be skipped, or null
+     */
+    public record Row(
+            TrackedMail email,
+            @Nullable String name,
+            @Nullable String subject,
+            @Nullable String objection) {}
+
+    public static ConsoleResponse show(Visit visit) {
+        BulkForm form = BulkForm.of(visit);
+        return switch (form.action()) {
+            case REQUEUE, DISCARD -> new DeadActions(form).ask();
+            case DISCARD_QUEUED -> new QueueActions(form).ask(false);
+            case RESEND, DISMISS -> new UndeliveredActions(form).ask();
+        };
+    }
+
+    public static ConsoleResponse act(Visit visit) {
+        BulkForm form = BulkForm.of(visit);
+        return switch (form.action()) {
+            case REQUEUE, DISCARD -> new DeadActions(form).act();
+            case DISCARD_QUEUED -> new QueueActions(form).act();
+            case RESEND, DISMISS -> new UndeliveredActions(form).act();
+        };
+    }
+
+    /** Takes a function that says why an email will be skipped, or else returns null. */
+    static List<Row> rowsOf(
+            Visit visit, SelectionSummary summary, Function<SelectionSummary.Item, @Nullable String> objections) {
+        List<SelectionSummary.Item> shown =
+                summary.first().stream().limit(Operations.MOST_SHOWN).toList();
+        List<TrackedMail> emails =
+                shown.stream().map(SelectionSummary.Item::email).toList();
+        Map<String, String> names = visit.host().names(emails);
+        Map<UUID, String> subjects = visit.subjectsOf(emails);
+        return shown.stream()
+                .map(item -> new Row(
+                        item.email(),
+                        names.get(item.email().recipient()),
+                        subjects.get(item.email().id()),
+                        objections.apply(item)))
+                .toList();
+    }
+
+    ConsoleResponse render() {
+        return form.visit().page("bulk", title, this);
+    }
+}

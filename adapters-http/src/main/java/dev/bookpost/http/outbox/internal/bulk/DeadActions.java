@@ -1,0 +1,138 @@
+package dev.bookpost.http.outbox.internal.bulk;
+
+import dev.bookpost.application.outbox.internal.operations.DeadBatches;
+import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
+import dev.bookpost.http.outbox.internal.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.Words;
+import dev.bookpost.http.outbox.internal.search.Search;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Requeues or discards many dead emails. */
+record DeadActions(BulkForm form) {
+
+    private static final int MOST_GROUPED = MailDesk.MOST_COUNTED - 1;
+
+    ConsoleResponse ask() {
+        Visit visit = form.visit();
+        boolean sends = form.action().sends();
+        EmailQuery query = form.query();
+        Instant before = form.before();
+        SelectionSummary summary = new SelectionSummary(form);
+        select(query, before, true)
+                .forEach(
+                        visit.operations(),
+                        MOST_GROUPED,
+                        batch -> summary.add(batch.stream().map(this::itemOf).toList()));
+        DeadBatches.Plan plan = select(query, before, !sends).plan(visit.operations(), sends);
+        BulkResult result = plan.result();
+        if (sends && summary.emails() >= MOST_GROUPED) {
+            summary.setPossibleArrivals(select(query, before, true)
+                            .plan(visit.operations(), false)
+                            .result()
+                            .matched()
+                    - result.matched());
+        }
+        int found = result.matched() + summary.possibleArrivals();
+        Map<String, List<String>> fields = form.fieldsFor(
+                query,
+                sends
+                        ? Map.of("before", before, "matched", result.matched(), "uncertain", summary.possibleArrivals())
+                        : Map.of("before", before, "matched", result.matched()));
+        return new BulkPage(
+                        form,
+                        form.text("", result.done() + summary.possibleArrivals() == 0 ? 0 : found),
+                        lines(result, found, summary),
+                        button(result, summary)
+                                .map(button -> new BulkPage.Confirmation(fields, button))
+                                .orElse(null),
+                        summary,
+                        BulkPage.rowsOf(visit, summary, item -> objectionTo(item, plan)),
+                        false)
+                .render();
+    }
+
+    private SelectionSummary.Item itemOf(TrackedMail email) {
+        return new SelectionSummary.Item(
+                email, form.visit().text(Words.keyOfDeath(List.of(email))), email.uncertain(), false);
+    }
+
+    private List<String> lines(BulkResult result, int found, SelectionSummary summary) {
+        Visit visit = form.visit();
+        List<String> lines = form.remarks(found);
+        if (result.done() > 0) {
+            lines.add(form.text(".will", result.done()));
+        }
+        if (unblocks(result)) {
+            lines.add(visit.text("check.requeue.lifts"));
+            if (summary.complained() > 0) {
+                lines.add(visit.text("check.complained", summary.complained()));
+            }
+        }
+        result.skipped().forEach((why, emails) -> lines.add(visit.text("objection." + why + ".many", emails)));
+        if (found > summary.emails()) {
+            lines.add(visit.text("check.cut", summary.emails()));
+        }
+        return lines;
+    }
+
+    private boolean unblocks(BulkResult result) {
+        return form.action().sends()
+                && result.matched() > 0
+                && form.visit().parameters().first("reason").equals(Reason.NO_SUCH_ADDRESS.name());
+    }
+
+    private Optional<String> button(BulkResult result, SelectionSummary summary) {
+        if (summary.possibleArrivals() > 0) {
+            return Optional.of(form.text(".confirm", 0));
+        }
+        if (result.done() > 0) {
+            return Optional.of(form.text(".button", result.done()));
+        }
+        return unblocks(result) ? Optional.of(form.visit().text("check.requeue.unblock")) : Optional.empty();
+    }
+
+    private @Nullable String objectionTo(SelectionSummary.Item item, DeadBatches.Plan plan) {
+        if (form.action().sends() && item.mayHaveArrived()) {
+            return form.visit().text(ResendRefusal.MAY_HAVE_ARRIVED.textKey());
+        }
+        ActionResult objection = plan.skipped().get(item.email().id());
+        return objection == null ? null : form.visit().text("objection." + objection);
+    }
+
+    ConsoleResponse act() {
+        Visit visit = form.visit();
+        boolean sends = form.action().sends();
+        boolean takesUncertain = !sends || form.takesPossibleArrivals();
+        int expected = form.confirmed("matched") + (takesUncertain ? form.confirmed("uncertain") : 0);
+        DeadBatches dead = select(form.query(), Search.time(visit, "before"), takesUncertain);
+        BulkResult result = sends
+                ? dead.requeue(visit.operations(), false, Integer.MAX_VALUE)
+                : dead.discard(visit.operations(), false, Integer.MAX_VALUE);
+        // The search stays, or the next "Discard all" would take the emails that it left out.
+        Search afterAction = visit.search()
+                .with(sends ? "requeued" : "discarded", result.done())
+                .with("gone", expected > result.matched() ? expected - result.matched() : "");
+        return visit.redirect("/mails" + afterAction.queryString());
+    }
+
+    private DeadBatches select(EmailQuery query, @Nullable Instant deadBefore, boolean takesUncertain) {
+        return new DeadBatches(
+                new MailDesk.DeadFilter(query.filter(), query.ids(), query.reason(), deadBefore),
+                query.before(),
+                form.isPicked(),
+                form.subject(),
+                query.upToSeq(),
+                takesUncertain);
+    }
+}

@@ -1,0 +1,72 @@
+package dev.bookpost.http.outbox.internal.bulk;
+
+import dev.bookpost.application.outbox.internal.operations.QueuedEmails;
+import dev.bookpost.application.outbox.internal.operations.StaleCountException;
+import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.http.outbox.internal.ConsoleError;
+import dev.bookpost.http.outbox.internal.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.Visit;
+import java.util.List;
+import java.util.Map;
+
+/** Discards many queued emails. */
+record QueueActions(BulkForm form) {
+
+    /** Takes whether the visitor has just confirmed a count that was too low. */
+    ConsoleResponse ask(boolean isRepeated) {
+        Visit visit = form.visit();
+        EmailQuery query = form.query();
+        QueuedEmails queued = new QueuedEmails(visit.operations(), query, form.subject());
+        QueuedEmails.Count count = queued.count();
+        int found = count.emails();
+        SelectionSummary summary = new SelectionSummary(form);
+        queued.upTo(count.upTo())
+                .forEachBatch(
+                        Math.min(found, MailDesk.MOST_COUNTED - 1),
+                        batch -> summary.add(batch.stream()
+                                .map(email -> new SelectionSummary.Item(email, "", email.uncertain(), false))
+                                .toList()));
+        List<String> lines = form.remarks(found);
+        if (isRepeated) {
+            lines.addFirst(visit.text("check.discard.stale"));
+        }
+        if (found > 0) {
+            lines.addAll(List.of(form.text(".will", found), visit.text("check.discard.queued")));
+        }
+        if (found >= MailDesk.MOST_COUNTED) {
+            lines.add(visit.text("check.cut", summary.emails()));
+        }
+        BulkPage.Confirmation confirmation = new BulkPage.Confirmation(
+                form.fieldsFor(query, Map.of("upTo", count.upTo(), "matched", found)), form.text(".button", found));
+        return new BulkPage(
+                        form,
+                        form.text("", found),
+                        lines,
+                        found == 0 ? null : confirmation,
+                        summary,
+                        BulkPage.rowsOf(visit, summary, item -> null),
+                        false)
+                .render();
+    }
+
+    ConsoleResponse act() {
+        Visit visit = form.visit();
+        EmailQuery query = form.query();
+        Long upTo = visit.parameters().parse("upTo", "fault.unreadable", Long::valueOf);
+        Integer matched = visit.parameters().parse("matched", "fault.unreadable", Integer::valueOf);
+        if (upTo == null || matched == null) {
+            throw ConsoleError.invalid("fault.unreadable", upTo == null ? "upTo" : "matched");
+        }
+        try {
+            BulkResult result = new QueuedEmails(visit.operations(), query, form.subject())
+                    .discard(new QueuedEmails.Count(matched, upTo));
+            // The search stays, or the next "Discard all" would take the emails that it left out.
+            return visit.redirect(
+                    "/mails" + visit.search().with("discarded", result.done()).queryString());
+        } catch (StaleCountException e) {
+            return ask(true);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.bookpost.http.outbox.internal.diagnostics;
+
+import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
+import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.http.outbox.internal.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.Visit;
+
+/** Sends a test alert, and shows the webhook's answer. */
+public record TestAlertPage(Visit visit, AlertChannelCheck.Result result) {
+    public static ConsoleResponse send(Visit visit) {
+        visit.operations().operator().requireMayChange();
+        return visit.host()
+                .alerts()
+                .map(alerts -> {
+                    visit.operations().log(Operations.OtherChange.ALERT_TESTED);
+                    return visit.page(
+                            "testalert", visit.text("alert.tested"), new TestAlertPage(visit, alerts.sendTest()));
+                })
+                .orElseGet(() -> visit.redirect(""));
+    }
+
+    /** Returns the answer with a capital letter, because the channel words its errors to follow a colon in the log. */
+    public String answer() {
+        String answer = result.answer();
+        return answer.isEmpty() ? "" : Character.toUpperCase(answer.charAt(0)) + answer.substring(1);
+    }
+}

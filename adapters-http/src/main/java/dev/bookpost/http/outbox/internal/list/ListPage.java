@@ -1,0 +1,308 @@
+package dev.bookpost.http.outbox.internal.list;
+
+import dev.bookpost.application.outbox.internal.operations.EmailStatus;
+import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.operations.Operations.Tab;
+import dev.bookpost.application.outbox.internal.resend.LossFilter;
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.health.LossCause;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
+import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
+import dev.bookpost.http.outbox.internal.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.Parameters;
+import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.Words;
+import dev.bookpost.http.outbox.internal.bulk.BulkAction;
+import dev.bookpost.http.outbox.internal.bulk.BulkForm;
+import dev.bookpost.http.outbox.internal.search.LossSearch;
+import dev.bookpost.http.outbox.internal.search.Search;
+import dev.bookpost.http.outbox.internal.search.SearchText;
+import dev.bookpost.http.outbox.internal.search.SubjectSearch;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds emails.
+ *
+ * <p>The Undelivered tab has the newest 10,000 emails that bounced or were not sent, and up to 10,000 skipped ones.
+ *
+ * <p>In the URL, {@code state} is the name of a {@link Tab}, such as {@code DEAD}. The search box takes up to 2,000
+ * characters, and does not search senders or contents.
+ *
+ * @param searched the query, whose range of sequence numbers may leave out older and newer emails
+ * @param isExact whether an action on all results would be accepted
+ * @param next the cursor of the next page, if there is one
+ * @param names of the recipients who have one, by address
+ * @param undelivered all open losses, whatever the search
+ * @param done what the visitor has just done with how many emails, if anything
+ */
+public record ListPage(
+        Visit visit,
+        EmailQuery searched,
+        boolean isExact,
+        Tab tab,
+        Map<Tab, Integer> counts,
+        List<EmailStatus> rows,
+        @Nullable String next,
+        Map<String, String> names,
+        Map<UUID, String> subjects,
+        UndeliveredList undelivered,
+        List<String> done) {
+
+    public static final int ROWS = 50;
+
+    /** How many consecutive emails a search reads at a time, if no index narrows it. */
+    private static final int WINDOW = 50_000;
+
+    private static final List<String> PAGE_FIELDS =
+            List.of("state", "cursor", "window", "requeued", "discarded", "gone");
+
+    public static ConsoleResponse show(Visit visit) {
+        Parameters given = visit.parameters();
+        Operations operations = visit.operations();
+        SearchText text = SearchText.of(visit);
+        Tab tab = Search.tab(given);
+        EmailQuery query = bounded(visit, text, Search.query(visit, text));
+        UndeliveredList undelivered = operations.losses().undelivered(Instant.EPOCH);
+        EmailQuery allUndelivered = LossSearch.among(query, LossFilter.ANY.idsIn(undelivered));
+        EmailQuery inTab = tab == Tab.UNDELIVERED && !isByLoss(visit) ? allUndelivered : Search.inTab(visit, query);
+        Page<TrackedMail> found = operations.search(inTab, given.page(ROWS));
+        return visit.page(
+                "list",
+                visit.text("console.mails"),
+                new ListPage(
+                        visit,
+                        query,
+                        text.hasExactMatch(visit) && ignoredField(visit).isEmpty(),
+                        tab,
+                        counts(operations, query, tab, inTab, allUndelivered),
+                        operations.withStatus(found.items()),
+                        found.next(),
+                        visit.host().names(found.items()),
+                        visit.subjectsOf(found.items()),
+                        undelivered,
+                        done(visit)));
+    }
+
+    private static Map<Tab, Integer> counts(
+            Operations operations, EmailQuery query, Tab open, EmailQuery inOpen, EmailQuery allUndelivered) {
+        Map<Tab, Integer> counts = new EnumMap<>(Tab.class);
+        if (query.reason() == null) {
+            counts.putAll(operations.count(query));
+            counts.put(
+                    Tab.UNDELIVERED,
+                    operations.count(open == Tab.UNDELIVERED ? inOpen : allUndelivered, MailDesk.MOST_COUNTED));
+        }
+        if (!counts.containsKey(open) || (open == Tab.DEAD && inOpen.ids() != null)) {
+            counts.put(open, operations.count(inOpen, MailDesk.MOST_COUNTED));
+        }
+        return counts;
+    }
+
+    private static boolean isByLoss(Visit visit) {
+        return LossSearch.FIELDS.stream()
+                .anyMatch(field -> !visit.parameters().first(field).isEmpty());
+    }
+
+    /** Returns a parameter that is not a filter, such as a misspelled one. */
+    public static Optional<String> ignoredField(Visit visit) {
+        return BulkForm.unknownField(visit, PAGE_FIELDS)
+                .or(() -> LossSearch.fieldOfOtherTab(visit, Search.tab(visit.parameters())));
+    }
+
+    private static EmailQuery bounded(Visit visit, SearchText text, EmailQuery query) {
+        if (!SubjectSearch.textOf(visit).isEmpty()) {
+            return SubjectSearch.narrow(visit, query);
+        }
+        return needsWindow(visit, text, query) ? Search.window(visit, query, WINDOW) : query;
+    }
+
+    private static boolean needsWindow(Visit visit, SearchText text, EmailQuery query) {
+        Filter filter = query.filter();
+        if (query.ids() != null) {
+            return false;
+        }
+        if (text.isDomain() || (Search.tab(visit.parameters()) == Tab.EXPIRED && !isByLoss(visit))) {
+            return true;
+        }
+        if (filter.recipients() == null && filter.reference() == null) {
+            return filter.since() != null || query.before() != null || scansLongQueue(visit, query);
+        }
+        return isMany(visit, EmailQuery.of(new Filter(null, filter.recipients(), filter.reference(), null)));
+    }
+
+    /** Not every database has an index on the reason or the kind of an unfinished email. */
+    private static boolean scansLongQueue(Visit visit, EmailQuery query) {
+        EmailQuery all = EmailQuery.of(Filter.ANY);
+        if (query.reason() != null) {
+            return isMany(visit, all.in(Tab.DEAD.states()));
+        }
+        return query.filter().kind() != null
+                && (isMany(visit, all.in(Tab.DEAD.states())) || isMany(visit, all.in(Tab.WAITING.states())));
+    }
+
+    private static boolean isMany(Visit visit, EmailQuery query) {
+        return visit.operations().count(query, MailDesk.MOST_COUNTED) == MailDesk.MOST_COUNTED;
+    }
+
+    /** Returns the link to a tab. Only the open one keeps the fields that select among losses. */
+    public String linkTo(Tab other) {
+        return (other == tab
+                        ? visit.search().with("state", tab)
+                        : visit.search().inWholeTab(other))
+                .queryString();
+    }
+
+    /** Returns the causes that the undelivered emails can be filtered by, the commonest first. */
+    public List<LossCause> causes() {
+        Map<LossCause, Long> counted = undelivered.emails().stream()
+                .collect(Collectors.groupingBy(UndeliveredEmail::cause, LinkedHashMap::new, Collectors.counting()));
+        LossCause.parse(visit.parameters().first("cause")).ifPresent(chosen -> counted.putIfAbsent(chosen, 0L));
+        return counted.entrySet().stream()
+                .sorted(Map.Entry.<LossCause, Long>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Describes the filters that a link has set, because the form has no fields for them. */
+    public List<String> linkedFilters() {
+        List<String> filters = new ArrayList<>();
+        if (searched.reason() != null) {
+            List<TrackedMail> dead = rows.stream().map(EmailStatus::mail).toList();
+            filters.add(
+                    visit.text(dead.isEmpty() ? Words.keyOfDeath(searched.reason(), 0, 0) : Words.keyOfDeath(dead)));
+        }
+        if (LossSearch.fieldOfOtherTab(visit, tab).isEmpty()) {
+            LossFilter filter = LossSearch.filterOf(visit);
+            if (filter.type() != null) {
+                filters.add(visit.text("console.loss." + filter.type()));
+            }
+            if (filter.after().isAfter(Instant.EPOCH)) {
+                filters.add(visit.text("console.lostSince", visit.words().dayAndClock(filter.after())));
+            }
+        }
+        return filters;
+    }
+
+    /** Returns the link that removes the {@link #linkedFilters}. */
+    public String linkToWholeTab() {
+        return visit.link("/mails")
+                + visit.search().inWholeTab(tab).with("reason", "").queryString();
+    }
+
+    /** Whether there may be older undelivered emails than this tab lists. */
+    public boolean isCut() {
+        return tab == Tab.UNDELIVERED && undelivered.isCut();
+    }
+
+    /** Whether only a part of the outbox was searched. */
+    public boolean isPartial() {
+        return searched.afterSeq() > 0 || !visit.parameters().first("window").isEmpty();
+    }
+
+    /** Whether the visitor has searched by subject. The export then covers only the part that was searched. */
+    public boolean isBySubject() {
+        return !SubjectSearch.textOf(visit).isEmpty();
+    }
+
+    /** Whether a search by subject could match. An application that shares the booking service's outbox may keep subjects. */
+    public boolean offersSubjectSearch() {
+        return visit.host().mayKeepSubjects() || !subjects.isEmpty() || isBySubject();
+    }
+
+    /** Says how many emails a search covers at a time. */
+    public String windowNote() {
+        return isBySubject()
+                ? visit.text("console.window.subject", SubjectSearch.WINDOW)
+                : visit.text("console.window", WINDOW);
+    }
+
+    /** Returns the link that looks for the text of the search box in subjects, unless it cannot be one. */
+    public Optional<String> subjectSearchLink() {
+        String text = visit.parameters().first("q");
+        return text.isEmpty() || text.length() > KeptSubjects.MAX_CHARACTERS || isBySubject() || !offersSubjectSearch()
+                ? Optional.empty()
+                : Optional.of(visit.search()
+                        .with("q", "")
+                        .with("window", "")
+                        .with("subject", text)
+                        .queryString());
+    }
+
+    /** Returns the search for the export and the actions. New emails must not move the part that a subject search has shown. */
+    public Search searchOfShownPart() {
+        return visit.search().with("window", isBySubject() ? searched.upToSeq() : "");
+    }
+
+    /** Returns the link that exports the results. */
+    public String exportLink() {
+        return visit.link("/export") + searchOfShownPart().queryString();
+    }
+
+    /** Whether a filter is in use that the form otherwise folds away. */
+    public boolean hasMoreFilters() {
+        return Stream.of("reference", "kind", "since", "until")
+                .anyMatch(field -> !visit.parameters().first(field).isEmpty());
+    }
+
+    /** Returns the value of a time field as a browser's input needs it. */
+    public String localTime(String field) {
+        Instant time = Search.time(visit, field);
+        return time == null
+                ? ""
+                : LocalDateTime.ofInstant(time, visit.words().zone())
+                        .truncatedTo(ChronoUnit.MINUTES)
+                        .toString();
+    }
+
+    /** Returns the label of the button for all results, with their number if that is known. */
+    public String labelForAll(BulkAction action) {
+        return isPartial() || isCut()
+                ? visit.text("console." + action.word() + ".all")
+                : visit.text(
+                        "console." + action.word() + ".these", visit.words().number(counts.getOrDefault(tab, 0)));
+    }
+
+    /**
+     * Returns the failures that count toward the limit, plus the attempt that succeeded or crashed. It is empty for an email that was
+     * given up, because that has failed for days without using its attempts.
+     */
+    public static String countedAttempts(TrackedMail email) {
+        int attempts = email.attempts() + (email.state() == MailState.SENT || email.reason() == Reason.LOST ? 1 : 0);
+        return email.reason() == Reason.GIVEN_UP ? "" : String.valueOf(attempts);
+    }
+
+    private static List<String> done(Visit visit) {
+        List<String> lines = new ArrayList<>();
+        for (String field : List.of("requeued", "discarded", "gone")) {
+            Integer emails = visit.parameters().parse(field, "fault.unreadable", Integer::valueOf);
+            if (emails != null) {
+                lines.add(visit.text(field.equals("gone") ? "check.gone" : "console." + field, emails));
+            }
+        }
+        return lines;
+    }
+
+    /** Returns what the visitor can do with the listed emails. */
+    public List<BulkAction> actions() {
+        return visit.mayChange() ? BulkAction.offeredIn(tab) : List.of();
+    }
+}

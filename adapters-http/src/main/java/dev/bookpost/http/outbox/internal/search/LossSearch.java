@@ -1,0 +1,73 @@
+package dev.bookpost.http.outbox.internal.search;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.application.outbox.internal.operations.LossQueries;
+import dev.bookpost.application.outbox.internal.operations.Operations.Tab;
+import dev.bookpost.application.outbox.internal.resend.LossFilter;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.internal.health.LossCause;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.http.outbox.internal.Parameters;
+import dev.bookpost.http.outbox.internal.Visit;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * The fields of a search that select emails by how and when they were lost. The links on the overview set them.
+ *
+ * <p>{@code lostSince} applies to dead, expired and undelivered emails. Only the last have a {@code cause}, which is the key of a
+ * {@link LossCause}, and a {@code loss}, which is broader: {@code BOUNCED}, {@code NOT_SENT} or {@code SUPPRESSED}.
+ */
+public final class LossSearch {
+
+    public static final String SINCE = "lostSince";
+    public static final List<String> FIELDS = List.of("cause", "loss", SINCE);
+
+    private LossSearch() {}
+
+    public static LossFilter filterOf(Visit visit) {
+        Parameters given = visit.parameters();
+        return new LossFilter(
+                given.parse(
+                        "cause", "fault.unreadable", key -> LossCause.parse(key).orElseThrow()),
+                given.parse("loss", "fault.unreadable", UndeliveredEmail.LossType::valueOf),
+                requireNonNullElse(Search.time(visit, SINCE), Instant.EPOCH));
+    }
+
+    /** Returns one of these fields that is set, although it does not apply to the tab. */
+    public static Optional<String> fieldOfOtherTab(Visit visit, Tab tab) {
+        return FIELDS.stream()
+                .filter(field -> !visit.parameters().first(field).isEmpty())
+                .filter(field ->
+                        tab != Tab.UNDELIVERED && !(field.equals(SINCE) && (tab == Tab.DEAD || tab == Tab.EXPIRED)))
+                .findFirst();
+    }
+
+    /** Limits a query to a tab, and to the losses that these fields select in it. */
+    public static EmailQuery narrow(Visit visit, Tab tab, EmailQuery query) {
+        LossQueries losses = visit.operations().losses();
+        Instant since = Search.time(visit, SINCE);
+        if (tab == Tab.UNDELIVERED) {
+            LossFilter filter = filterOf(visit);
+            return among(query, filter.idsIn(losses.undelivered(filter.after())));
+        }
+        if (since != null && tab == Tab.EXPIRED) {
+            return among(query, losses.expired(since));
+        }
+        return (since != null && tab == Tab.DEAD ? among(query, losses.died(since)) : query).in(tab.states());
+    }
+
+    /** Limits a query to these emails, or to those of them that it is already limited to. */
+    public static EmailQuery among(EmailQuery query, List<UUID> ids) {
+        Set<UUID> both = new HashSet<>(ids);
+        if (query.ids() != null) {
+            both.retainAll(Set.copyOf(query.ids()));
+        }
+        return query.among(both);
+    }
+}
