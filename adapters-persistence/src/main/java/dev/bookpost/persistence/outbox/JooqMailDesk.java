@@ -158,8 +158,8 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public List<DeadMail> findDead(DeadFilter filter, long afterSeq, int limit) {
-        // The history has no contents, so a copy is recognised by the start time of the transaction that enqueued it.
-        Condition isCopy = EMAIL_OUTBOX.CONTENT_ID.isNotNull()
+        // The history has no contents, so a sibling is recognised by the start time of the transaction that enqueued it.
+        Condition isSibling = EMAIL_OUTBOX.CONTENT_ID.isNotNull()
                 .and(EMAIL.ENQUEUED_AT.eq(EMAIL_OUTBOX.ENQUEUED_AT))
                 .and(EMAIL.RECIPIENT.ne(EMAIL_OUTBOX.RECIPIENT))
                 .and(EMAIL.KIND.eq(EMAIL_OUTBOX.KIND))
@@ -168,7 +168,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .from(EMAIL)
                 .where(EMAIL.GROUP_KEY.eq(EMAIL_OUTBOX.GROUP_KEY))
                 .and(EMAIL.SEQ.gt(EMAIL_OUTBOX.SEQ))
-                .andNot(isCopy));
+                .andNot(isSibling));
         Condition isSuppressed = exists(selectOne()
                 .from(EMAIL_SUPPRESSION)
                 .where(EMAIL_SUPPRESSION.RECIPIENT.eq(EMAIL_OUTBOX.RECIPIENT)));
@@ -186,7 +186,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .limit(limit)
                 .fetch(mapping(RequeueRule.Facts::new));
         return RequeueRule.judge(found, filter, new JooqLossRepository(db),
-                ids -> JooqOutboxStore.FLOODS.followedOnlyByStopped(db, ids, EMAIL_OUTBOX, isCopy));
+                ids -> JooqOutboxStore.FLOODS.followedOnlyByStopped(db, ids, EMAIL_OUTBOX, isSibling));
     }
 
     @Override

@@ -75,13 +75,13 @@ public record FloodQueries(
     }
 
     /**
-     * Returns those of the emails that are over the limit, and are followed in their group only by their own copies and by
+     * Returns those of the emails that are over the limit, and are followed in their group only by their own siblings and by
      * other emails that are over the limit.
      *
      * @param dead a table that has these emails, under another name than {@code emails}
-     * @param isCopy whether a row of {@code emails} is a copy of a row of {@code dead}
+     * @param isSibling whether a row of {@code emails} is a sibling of a row of {@code dead}
      */
-    public Set<UUID> followedOnlyByStopped(DSLContext db, List<UUID> ids, Table<?> dead, Condition isCopy) {
+    public Set<UUID> followedOnlyByStopped(DSLContext db, List<UUID> ids, Table<?> dead, Condition isSibling) {
         // A discarded email has the same reason.
         Condition isStopped = state.eq(MailState.DEAD.name()).and(reason.eq(RecipientLimit.REASON.name()));
         var excess = db.select(id, seq, group)
@@ -101,9 +101,10 @@ public record FloodQueries(
                 .filter(row -> row.value2() < lastOther.getOrDefault(row.value3(), 0L))
                 .map(row -> row.value1())
                 .collect(Collectors.toCollection(HashSet::new));
-        // The last other email decides unless it is a copy, so a long group is not read again for each of its emails.
+        // The last other email decides unless it is a sibling, so a long group is not read again for each of its
+        // emails.
         for (Condition later : List.of(seq.in(lastOther.values()), isStopped.not())) {
-            Set<UUID> superseded = followedBy(db, followed, dead, later.andNot(isCopy));
+            Set<UUID> superseded = followedBy(db, followed, dead, later.andNot(isSibling));
             followed.removeAll(superseded);
             free.removeAll(superseded);
         }

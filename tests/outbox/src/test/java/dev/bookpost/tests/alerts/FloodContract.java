@@ -157,7 +157,8 @@ public abstract class FloodContract extends PageTextsContract {
         outbox.sendDue();
         Operations command = new Operations((OperatorStore) database.store, new Operator("shell", true, true));
 
-        assertThat(new DeadBatches(new MailDesk.DeadFilter(MailDesk.Filter.ANY, ids, null, null), null).requeue(command, false, 3)
+        assertThat(new DeadBatches(new MailDesk.DeadFilter(MailDesk.Filter.ANY, ids, null, null), null)
+                        .requeue(command, false, 3)
                         .done())
                 .isZero();
         assertThat(ask("do=requeue-all&id=" + ids.getLast())).contains("2 will be skipped");

@@ -84,7 +84,8 @@ public abstract class DeletionSizeContract extends StoreFixture {
         enqueueLarge();
         database.giveUpAll();
 
-        new DeadBatches(new MailDesk.DeadFilter(MailDesk.Filter.ANY, null, null, null), null).discard(new Operations(watched(), new Operator("ann", true, true)), false, EMAILS);
+        new DeadBatches(new MailDesk.DeadFilter(MailDesk.Filter.ANY, null, null, null), null)
+                .discard(new Operations(watched(), new Operator("ann", true, true)), false, EMAILS);
 
         assertAllDeletedInPortions();
     }

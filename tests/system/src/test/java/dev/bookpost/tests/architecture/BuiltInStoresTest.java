@@ -37,7 +37,8 @@ class BuiltInStoresTest {
 
     @Test
     void the_internal_desk_has_no_defaults() {
-        assertThat(List.of(InternalDesk.class, SuppressionRepository.class, LossRepository.class, ResendRepository.class))
+        assertThat(List.of(
+                        InternalDesk.class, SuppressionRepository.class, LossRepository.class, ResendRepository.class))
                 .flatMap(port -> List.of(port.getMethods()))
                 .noneMatch(Method::isDefault);
     }

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * has withdrawn their email.
  *
  * <p>Under REPEATABLE READ, withdrawing an email that no longer exists can lock a gap, which delays other enqueues. So
- * can enqueueing a copy of a message whose other copies were sent during the transaction.
+ * can enqueueing an email whose siblings were sent during the transaction.
  */
 @NullMarked
 record CallerWrites(DSLContext db, @Nullable String subject) {
@@ -60,19 +60,19 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
         return add(newCode(email), email);
     }
 
-    UUID addCopies(List<EncodedEmail> copies) {
-        return addCopies(newCode(copies.getFirst()), copies);
+    UUID addSiblings(List<EncodedEmail> siblings) {
+        return addSiblings(newCode(siblings.getFirst()), siblings);
     }
 
-    /** Returns the id in the first copy's code or, if that copy is a duplicate, the id of its original. */
-    UUID addCopies(TrackingCode firstCode, List<EncodedEmail> copies) {
-        boolean isPlainAdd = copies.size() == 1 && subject == null; // which releases its key without a savepoint
-        if (isPlainAdd || copies.getFirst().message().dedupKey() == null) {
-            return addEach(firstCode, copies);
+    /** Returns the id in the first sibling's code or, if that sibling is a duplicate, the id of its original. */
+    UUID addSiblings(TrackingCode firstCode, List<EncodedEmail> siblings) {
+        boolean isPlainAdd = siblings.size() == 1 && subject == null; // which releases its key without a savepoint
+        if (isPlainAdd || siblings.getFirst().message().dedupKey() == null) {
+            return addEach(firstCode, siblings);
         }
         db.execute("savepoint bookpost_copies");
         try {
-            return addEach(firstCode, copies);
+            return addEach(firstCode, siblings);
         } catch (DataAccessException e) {
             // If the application commits, the first key must not swallow a retry.
             undoAfter(e, () -> db.execute("rollback to savepoint bookpost_copies"));
@@ -95,10 +95,10 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
         }
     }
 
-    private UUID addEach(TrackingCode firstCode, List<EncodedEmail> copies) {
-        UUID stored = add(firstCode, copies.getFirst());
+    private UUID addEach(TrackingCode firstCode, List<EncodedEmail> siblings) {
+        UUID stored = add(firstCode, siblings.getFirst());
         if (stored.equals(firstCode.emailId())) {
-            copies.stream().skip(1).forEach(this::add);
+            siblings.stream().skip(1).forEach(this::add);
         }
         return stored;
     }

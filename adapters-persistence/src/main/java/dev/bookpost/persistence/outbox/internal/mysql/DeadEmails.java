@@ -48,7 +48,7 @@ record DeadEmails(DSLContext db) {
         Email dead = EMAIL.as("stopped");
         return Sql.batches(ids).stream()
                 .flatMap(batch ->
-                        MysqlOutboxStore.floods(EMAIL).followedOnlyByStopped(db, batch, dead, isCopy(dead)).stream())
+                        MysqlOutboxStore.floods(EMAIL).followedOnlyByStopped(db, batch, dead, isSibling(dead)).stream())
                 .collect(Collectors.toSet());
     }
 
@@ -71,7 +71,7 @@ record DeadEmails(DSLContext db) {
     }
 
     /**
-     * Returns the last sequence number in the email's group, apart from its copies, or 0. The index keeps the emails that
+     * Returns the last sequence number in the email's group, apart from its siblings, or 0. The index keeps the emails that
      * hold the group apart from the rest, so each part is read from its own end.
      */
     private Field<Long> lastSeqInGroup(boolean holdsGroup) {
@@ -81,13 +81,13 @@ record DeadEmails(DSLContext db) {
                 .where(
                         other.GROUP_KEY.eq(EMAIL.GROUP_KEY),
                         other.HOLDS_GROUP.eq(DSL.inline(holdsGroup)),
-                        DSL.not(isCopy(other)))
+                        DSL.not(isSibling(other)))
                 .orderBy(other.GROUP_KEY.desc(), other.HOLDS_GROUP.desc(), other.SEQ.desc())
                 .limit(DSL.inline(1)));
         return DSL.coalesce(last, DSL.inline(0L));
     }
 
-    private static Condition isCopy(Email other) {
+    private static Condition isSibling(Email other) {
         return other.RECIPIENT
                 .ne(EMAIL.RECIPIENT)
                 .and(RowIds.areOfOneMessage(other.ID, EMAIL.ID)

@@ -97,12 +97,12 @@ public final class MysqlOutboxStore implements OperatorStore {
 
     @Override
     public UUID addCopies(Connection connection, List<EncodedEmail> copies) throws SQLException {
-        return write(connection, writes -> writes.addCopies(copies));
+        return write(connection, writes -> writes.addSiblings(copies));
     }
 
     @Override
     public UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
-        return write(connection, writes -> writes.keeping(subject).addCopies(copies));
+        return write(connection, writes -> writes.keeping(subject).addSiblings(copies));
     }
 
     @Override
@@ -110,7 +110,7 @@ public final class MysqlOutboxStore implements OperatorStore {
             throws SQLException {
         TrackingCode code = CallerWrites.newCode(copies.emails().getFirst());
         UUID id =
-                write(connection, writes -> writes.keeping(copies.keptSubject()).addCopies(code, copies.emails()));
+                write(connection, writes -> writes.keeping(copies.keptSubject()).addSiblings(code, copies.emails()));
         return id.equals(code.emailId())
                 ? AddedEmail.inserted(code, sharedId)
                 : new AddedEmail(id, codeOfOriginal(connection, id, sharedId != null));

@@ -28,7 +28,7 @@ final class RowIds {
         return next(null);
     }
 
-    /** Ids with the same random key end alike, which identifies the copies of a message even once they are finished. */
+    /** Ids with the same random key end alike, which identifies siblings even once they are finished. */
     static UUID next(@Nullable UUID contentKey) {
         long now = System.currentTimeMillis() << COUNTER_BITS;
         long tick = LAST_TICK.updateAndGet(last -> Math.max(last + 1, now));
