@@ -1,6 +1,6 @@
 @import dev.bookpost.domain.outbox.Attempt
 @import dev.bookpost.http.outbox.internal.email.EmailPage
-@import dev.bookpost.http.outbox.internal.Words
+@import dev.bookpost.http.outbox.internal.visit.Words
 @import java.util.List
 @param Words words
 @param List<Attempt> attempts

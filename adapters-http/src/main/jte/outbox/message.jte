@@ -1,5 +1,5 @@
 @import dev.bookpost.http.outbox.internal.inbox.MessageFacts
-@import dev.bookpost.http.outbox.internal.Words
+@import dev.bookpost.http.outbox.internal.visit.Words
 @param Words words
 @param MessageFacts facts
 @param String downloads

@@ -1,6 +1,6 @@
 @import dev.bookpost.http.outbox.internal.bulk.BulkForm
 @import dev.bookpost.http.outbox.internal.bulk.SelectionSummary
-@import dev.bookpost.http.outbox.internal.Visit
+@import dev.bookpost.http.outbox.internal.visit.Visit
 @param Visit visit
 @param SelectionSummary summary
 <%-- What an operator should know before resending many emails. --%>

@@ -64,7 +64,7 @@ final class QueueSelection {
 
     /** Counts the emails, asks for confirmation, and returns what to print. */
     String discard(Operations operations, EmailQuery query) {
-        QueuedEmails queued = new QueuedEmails(operations, query, null);
+        QueuedEmails queued = operations.queued(query, null);
         QueuedEmails.Count found = queued.count();
         return confirmation.isGiven("Discard", found.emails())
                 ? "%,d queued emails were discarded."

@@ -17,7 +17,7 @@ import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.http.api.internal.StatsJson;
 import dev.bookpost.http.internal.IgnoredParameters;
-import dev.bookpost.http.outbox.internal.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Instant;

@@ -37,7 +37,7 @@ record QueueDiscardRequest(
                 .unless(dryRun || matched != null, "matched", "fault.missing")
                 .refuse();
         // Times are parsed here because Jackson would read an empty one as none, which would widen the filter.
-        QueuedEmails queued = new QueuedEmails(operations, filter.query(Request::parse, Typed::instant), null);
+        QueuedEmails queued = operations.queued(filter.query(Request::parse, Typed::instant), null);
         if (dryRun) {
             QueuedEmails.Count count = upTo == null ? queued.count() : queued.countUpTo(upTo);
             return new Answer(count.emails(), 0, count.upTo());

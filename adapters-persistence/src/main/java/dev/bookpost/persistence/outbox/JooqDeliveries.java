@@ -12,7 +12,7 @@ import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.persistence.generated.tables.EmailDelivery;
-import dev.bookpost.persistence.outbox.internal.SqlDeliveries;
+import dev.bookpost.persistence.outbox.internal.deliveries.SqlDeliveries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

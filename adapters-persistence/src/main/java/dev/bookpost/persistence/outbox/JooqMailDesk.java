@@ -32,6 +32,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
@@ -477,6 +478,12 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     @Override
     public Page<Suppression> suppressions(Page.Request page) {
         return new JooqSuppressions(db).list(page);
+    }
+
+    @Internal
+    @Override
+    public Page<SuppressedAddress> searchSuppressed(String text, Page.Request page) {
+        return new JooqSuppressions(db).search(text, page);
     }
 
     @Override

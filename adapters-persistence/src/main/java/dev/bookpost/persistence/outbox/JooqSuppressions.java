@@ -3,7 +3,7 @@ package dev.bookpost.persistence.outbox;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.generated.tables.EmailSuppression.EMAIL_SUPPRESSION;
 
-import dev.bookpost.persistence.outbox.internal.SqlSuppressions;
+import dev.bookpost.persistence.outbox.internal.deliveries.SqlSuppressions;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;

@@ -4,6 +4,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
 import dev.bookpost.domain.outbox.internal.desk.StandInDesk;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -250,6 +251,22 @@ public interface MailDesk {
     }
 
     Page<Suppression> suppressions(Page.Request page);
+
+    /**
+     * Returns the suppressed addresses that contain this text in lower case, in alphabetical order. By default it filters one page.
+     *
+     * @hidden
+     */
+    @Internal
+    default Page<SuppressedAddress> searchSuppressed(String text, Page.Request page) {
+        Page<Suppression> all = suppressions(page);
+        return new Page<>(
+                all.items().stream()
+                        .filter(row -> row.address().contains(text))
+                        .map(row -> new SuppressedAddress(row, SuppressedAddress.Source.BOUNCED, false, false))
+                        .toList(),
+                all.next());
+    }
 
     boolean liftSuppression(EmailAddress address);
 

@@ -99,7 +99,8 @@ public final class OutboxActions {
      * @return the count to pass to {@link #discardQueued}
      */
     public Count countQueued(EmailFilter filter) {
-        QueuedEmails.Count count = operate(operations -> new QueuedEmails(operations, filter.query(), null).count());
+        QueuedEmails.Count count =
+                operate(operations -> operations.queued(filter.query(), null).count());
         return new Count(count.emails(), count.upTo());
     }
 
@@ -119,12 +120,13 @@ public final class OutboxActions {
      */
     public BulkResult discardQueued(EmailFilter filter, Count confirmed) {
         QueuedEmails.Count count = new QueuedEmails.Count(confirmed.emails(), confirmed.upTo());
-        return wakingUp(operate(operations -> new QueuedEmails(operations, filter.query(), null).discard(count)));
+        return wakingUp(
+                operate(operations -> operations.queued(filter.query(), null).discard(count)));
     }
 
     BulkResult discardUnconfirmed(EmailFilter filter, boolean dryRun) {
         return wakingUp(
-                operate(operations -> new QueuedEmails(operations, filter.query(), null).discardUnconfirmed(dryRun)));
+                operate(operations -> operations.queued(filter.query(), null).discardUnconfirmed(dryRun)));
     }
 
     /** Stops sending, as {@link JdbcMailOutbox#pause} does. */

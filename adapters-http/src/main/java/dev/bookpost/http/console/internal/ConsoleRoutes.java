@@ -2,9 +2,9 @@ package dev.bookpost.http.console.internal;
 
 import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.Limits;
-import dev.bookpost.http.outbox.internal.ConsoleResponse;
 import dev.bookpost.http.outbox.internal.standalone.ConsoleRequest;
 import dev.bookpost.http.outbox.internal.standalone.StandaloneConsole;
+import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import java.util.Map;

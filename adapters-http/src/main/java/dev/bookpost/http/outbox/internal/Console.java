@@ -14,6 +14,10 @@ import dev.bookpost.http.outbox.internal.overview.OverviewPage;
 import dev.bookpost.http.outbox.internal.overview.Overviews;
 import dev.bookpost.http.outbox.internal.standalone.StandaloneConsole;
 import dev.bookpost.http.outbox.internal.suppressions.SuppressionsPage;
+import dev.bookpost.http.outbox.internal.visit.ConsoleError;
+import dev.bookpost.http.outbox.internal.visit.ConsoleHost;
+import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.util.List;
 import java.util.function.Function;
 

@@ -46,6 +46,8 @@ class BuiltInStoresTest {
     private static List<String> inheritedDefaults(String className) throws ClassNotFoundException {
         return Stream.of(Class.forName(className).getMethods())
                 .filter(Method::isDefault)
+                // On MySQL, the library runs this check itself, in MysqlWriteCheck.
+                .filter(method -> !method.getName().equals("requireWritable"))
                 .map(Method::toString)
                 .sorted()
                 .toList();

@@ -1,7 +1,7 @@
 package dev.bookpost.http.outbox.internal.bulk;
 
 import dev.bookpost.application.outbox.internal.operations.Operations.Tab;
-import dev.bookpost.http.outbox.internal.ConsoleError;
+import dev.bookpost.http.outbox.internal.visit.ConsoleError;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

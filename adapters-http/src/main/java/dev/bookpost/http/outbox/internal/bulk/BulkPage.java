@@ -2,8 +2,8 @@ package dev.bookpost.http.outbox.internal.bulk;
 
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.http.outbox.internal.ConsoleResponse;
-import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

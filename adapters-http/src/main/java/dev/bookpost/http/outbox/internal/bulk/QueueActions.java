@@ -5,9 +5,9 @@ import dev.bookpost.application.outbox.internal.operations.StaleCountException;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.http.outbox.internal.ConsoleError;
-import dev.bookpost.http.outbox.internal.ConsoleResponse;
-import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.visit.ConsoleError;
+import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.util.List;
 import java.util.Map;
 
@@ -18,7 +18,7 @@ record QueueActions(BulkForm form) {
     ConsoleResponse ask(boolean isRepeated) {
         Visit visit = form.visit();
         EmailQuery query = form.query();
-        QueuedEmails queued = new QueuedEmails(visit.operations(), query, form.subject());
+        QueuedEmails queued = visit.operations().queued(query, form.subject());
         QueuedEmails.Count count = queued.count();
         int found = count.emails();
         SelectionSummary summary = new SelectionSummary(form);
@@ -60,8 +60,8 @@ record QueueActions(BulkForm form) {
             throw ConsoleError.invalid("fault.unreadable", upTo == null ? "upTo" : "matched");
         }
         try {
-            BulkResult result = new QueuedEmails(visit.operations(), query, form.subject())
-                    .discard(new QueuedEmails.Count(matched, upTo));
+            BulkResult result =
+                    visit.operations().queued(query, form.subject()).discard(new QueuedEmails.Count(matched, upTo));
             // The search stays, or the next "Discard all" would take the emails that it left out.
             return visit.redirect(
                     "/mails" + visit.search().with("discarded", result.done()).queryString());

@@ -4,7 +4,7 @@ import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
-import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

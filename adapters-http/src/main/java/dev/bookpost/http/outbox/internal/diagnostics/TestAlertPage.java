@@ -2,8 +2,8 @@ package dev.bookpost.http.outbox.internal.diagnostics;
 
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.operations.Operations;
-import dev.bookpost.http.outbox.internal.ConsoleResponse;
-import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 
 /** Sends a test alert, and shows the webhook's answer. */
 public record TestAlertPage(Visit visit, AlertChannelCheck.Result result) {

@@ -6,7 +6,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.replies.BounceCause;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
-import dev.bookpost.http.outbox.internal.Words;
+import dev.bookpost.http.outbox.internal.visit.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.internal.storage.ContentIds;
-import dev.bookpost.http.outbox.internal.ConsoleError;
-import dev.bookpost.http.outbox.internal.ConsoleResponse;
-import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.visit.ConsoleError;
+import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;

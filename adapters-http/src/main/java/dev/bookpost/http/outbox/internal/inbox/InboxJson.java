@@ -8,8 +8,8 @@ import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.CapturedEmail;
 import dev.bookpost.domain.outbox.CapturedMessage;
-import dev.bookpost.http.outbox.internal.ConsoleResponse;
-import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.util.List;
 import java.util.stream.IntStream;
 

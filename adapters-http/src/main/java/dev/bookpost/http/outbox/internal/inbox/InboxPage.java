@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.CapturedEmail;
-import dev.bookpost.http.outbox.internal.ConsoleError;
-import dev.bookpost.http.outbox.internal.ConsoleResponse;
-import dev.bookpost.http.outbox.internal.Visit;
-import dev.bookpost.http.outbox.internal.Words;
 import dev.bookpost.http.outbox.internal.list.ListPage;
-import dev.bookpost.http.outbox.internal.search.SearchText;
+import dev.bookpost.http.outbox.internal.visit.ConsoleError;
+import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.visit.SearchText;
+import dev.bookpost.http.outbox.internal.visit.Visit;
+import dev.bookpost.http.outbox.internal.visit.Words;
 
 /** Lists captured emails, newest first. */
 public record InboxPage(Visit visit, Page<CapturedEmail> emails) {

@@ -4,7 +4,7 @@ import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.health.CommonReplies;
-import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -9,8 +9,8 @@ import dev.bookpost.domain.outbox.internal.health.Headline;
 import dev.bookpost.domain.outbox.internal.health.Impact;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
 import dev.bookpost.domain.outbox.internal.replies.NoServer;
-import dev.bookpost.http.outbox.internal.ConsoleResponse;
-import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -35,7 +35,10 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
         List<MailDesk.Change> acts =
                 visit.isRefresh() ? List.of() : visit.operations().changes();
         return visit.page(
-                "overview", visit.text("nav.console"), new OverviewPage(visit, figures, flowOf(visit, figures), acts));
+                "overview",
+                visit.text("nav.console"),
+                new OverviewPage(visit, figures, flowOf(visit, figures), acts),
+                true);
     }
 
     /** Emails that are refused while others are accepted show as delayed, not as a stop. */

@@ -8,7 +8,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.internal.health.Impact;
-import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

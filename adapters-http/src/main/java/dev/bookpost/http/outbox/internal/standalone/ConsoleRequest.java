@@ -3,8 +3,8 @@ package dev.bookpost.http.outbox.internal.standalone;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.http.outbox.internal.ConsoleError;
-import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.visit.ConsoleError;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;

@@ -1,17 +1,16 @@
 package dev.bookpost.http.outbox.internal.suppressions;
 
-import dev.bookpost.application.outbox.internal.operations.BulkUnblock;
-import dev.bookpost.http.outbox.internal.ConsoleError;
-import dev.bookpost.http.outbox.internal.ConsoleResponse;
-import dev.bookpost.http.outbox.internal.Visit;
-import dev.bookpost.http.outbox.internal.search.Search;
+import dev.bookpost.http.outbox.internal.visit.ConsoleError;
+import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.visit.Search;
+import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.time.Instant;
 
 /** Counts the addresses that were suppressed since a time, and unblocks them when the visitor confirms. */
 public record UnblockPage(Visit visit, Instant since, Instant upTo, int addresses) {
     static ConsoleResponse ask(Visit visit, Instant since) {
         Instant now = visit.operations().now();
-        int addresses = new BulkUnblock(visit.operations(), since, now).count();
+        int addresses = visit.operations().bulkUnblock(since, now).count();
         return visit.page(
                 "unblock", visit.text("unblock.question", addresses), new UnblockPage(visit, since, now, addresses));
     }
@@ -21,7 +20,7 @@ public record UnblockPage(Visit visit, Instant since, Instant upTo, int addresse
         if (upTo == null) {
             throw ConsoleError.invalid("fault.unreadable", "upTo");
         }
-        int unblocked = new BulkUnblock(visit.operations(), since, upTo).apply();
+        int unblocked = visit.operations().bulkUnblock(since, upTo).apply();
         return visit.redirect("/suppressions?unblocked=" + unblocked);
     }
 }

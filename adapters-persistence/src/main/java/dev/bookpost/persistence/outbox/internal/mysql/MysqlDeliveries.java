@@ -6,7 +6,7 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.PR
 
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.persistence.outbox.internal.SqlDeliveries;
+import dev.bookpost.persistence.outbox.internal.deliveries.SqlDeliveries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

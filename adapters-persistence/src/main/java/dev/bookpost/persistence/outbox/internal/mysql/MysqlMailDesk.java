@@ -23,6 +23,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
 import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
+import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
@@ -281,6 +282,11 @@ record MysqlMailDesk(DSLContext db) implements MailDesk, InternalDesk {
     @Override
     public SuppressionRepository suppressions() {
         return new MysqlSuppressions(db);
+    }
+
+    @Override
+    public Page<SuppressedAddress> searchSuppressed(String text, Page.Request page) {
+        return new MysqlSuppressions(db).search(text, page);
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
 
-import dev.bookpost.persistence.outbox.internal.SqlSuppressions;
+import dev.bookpost.persistence.outbox.internal.deliveries.SqlSuppressions;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;

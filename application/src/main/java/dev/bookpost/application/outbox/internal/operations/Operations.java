@@ -284,6 +284,11 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         });
     }
 
+    /** Selects the addresses that were suppressed in this period. */
+    public BulkUnblock bulkUnblock(Instant since, Instant upTo) {
+        return new BulkUnblock(this, since, upTo);
+    }
+
     /** The changes that a store does not log by itself. No entry names an address. */
     public enum OtherChange {
         LIFTED,
@@ -390,6 +395,11 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
                 .max()
                 .orElse(0);
         return query.between(query.afterSeq(), Math.min(newest, query.upToSeq()));
+    }
+
+    /** Selects the queued emails that match the query, and the subject unless that is null. */
+    public QueuedEmails queued(EmailQuery query, @Nullable SubjectFilter subject) {
+        return new QueuedEmails(this, query, subject);
     }
 
     <R> R change(Function<MailDesk, R> work) {

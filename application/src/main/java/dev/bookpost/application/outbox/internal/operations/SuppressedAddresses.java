@@ -19,7 +19,7 @@ public record SuppressedAddresses(DeskTransactions transactions, Operator operat
     /** Returns those that contain the text, in alphabetical order. */
     public Page<SuppressedAddress> search(String text, Page.Request page) {
         return transactions
-                .manage(desk -> desk.internal().suppressions().search(text.toLowerCase(Locale.ROOT), page))
+                .manage(desk -> desk.searchSuppressed(text.toLowerCase(Locale.ROOT), page))
                 .map(this::masked);
     }
 

@@ -1,6 +1,5 @@
 package dev.bookpost.domain.outbox.internal.desk;
 
-import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -42,18 +41,6 @@ public record StandInDesk(MailDesk desk) implements InternalDesk, SuppressionRep
     @Override
     public Optional<ResendRepository> resends() {
         return Optional.empty();
-    }
-
-    /** Filters only one page. */
-    @Override
-    public Page<SuppressedAddress> search(String text, Page.Request page) {
-        Page<MailDesk.Suppression> all = desk.suppressions(page);
-        return new Page<>(
-                all.items().stream()
-                        .filter(row -> row.address().contains(text))
-                        .map(row -> new SuppressedAddress(row, SuppressedAddress.Source.BOUNCED, false, false))
-                        .toList(),
-                all.next());
     }
 
     @Override

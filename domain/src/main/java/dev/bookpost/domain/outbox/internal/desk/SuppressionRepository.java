@@ -1,6 +1,5 @@
 package dev.bookpost.domain.outbox.internal.desk;
 
-import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import java.time.Instant;
 import java.util.Collection;
@@ -9,9 +8,6 @@ import java.util.UUID;
 
 /** Explains and unblocks suppressed addresses, inside an open transaction. */
 public interface SuppressionRepository {
-
-    /** Returns the suppressed addresses that contain this text in lower case, in alphabetical order. */
-    Page<SuppressedAddress> search(String text, Page.Request page);
 
     /** Returns those of the addresses that are suppressed. */
     List<SuppressedAddress> among(Collection<String> addresses);

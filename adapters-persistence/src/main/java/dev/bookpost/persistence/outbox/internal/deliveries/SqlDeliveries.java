@@ -1,4 +1,4 @@
-package dev.bookpost.persistence.outbox.internal;
+package dev.bookpost.persistence.outbox.internal.deliveries;
 
 import static java.util.Objects.requireNonNull;
 
@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,10 +23,8 @@ import org.jooq.InsertSetMoreStep;
 import org.jooq.Table;
 import org.jooq.TableField;
 import org.jooq.impl.DSL;
-import org.jspecify.annotations.NullMarked;
 
 /** The queries for the providers' records and reports that are the same on every database. Each store adds those that read emails. */
-@NullMarked
 public abstract class SqlDeliveries implements DeliveryRepository {
 
     /** The columns of the providers' records, which have one row for each email. */

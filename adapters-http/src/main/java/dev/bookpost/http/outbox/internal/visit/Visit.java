@@ -1,4 +1,4 @@
-package dev.bookpost.http.outbox.internal;
+package dev.bookpost.http.outbox.internal.visit;
 
 import static java.util.Objects.requireNonNullElse;
 
@@ -11,8 +11,6 @@ import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
 import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
-import dev.bookpost.http.outbox.internal.overview.OverviewPage;
-import dev.bookpost.http.outbox.internal.search.Search;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -114,7 +112,12 @@ public record Visit(
     }
 
     public ConsoleResponse page(String template, String title, Record model) {
-        return ConsoleResponse.html(200, host.layout(title, render(template, model), model instanceof OverviewPage));
+        return page(template, title, model, false);
+    }
+
+    /** Takes whether the page refreshes itself. */
+    public ConsoleResponse page(String template, String title, Record model, boolean isLive) {
+        return ConsoleResponse.html(200, host.layout(title, render(template, model), isLive));
     }
 
     public static String render(String template, Record model) {

@@ -1,4 +1,4 @@
-package dev.bookpost.http.outbox.internal.search;
+package dev.bookpost.http.outbox.internal.visit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
@@ -9,8 +9,6 @@ import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
-import dev.bookpost.http.outbox.internal.Parameters;
-import dev.bookpost.http.outbox.internal.Visit;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.time.ZoneOffset;

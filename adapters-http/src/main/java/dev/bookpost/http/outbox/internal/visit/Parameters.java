@@ -1,4 +1,4 @@
-package dev.bookpost.http.outbox.internal;
+package dev.bookpost.http.outbox.internal.visit;
 
 import dev.bookpost.domain.Page;
 import java.util.List;

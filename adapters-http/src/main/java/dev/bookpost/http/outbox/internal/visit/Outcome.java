@@ -1,4 +1,4 @@
-package dev.bookpost.http.outbox.internal;
+package dev.bookpost.http.outbox.internal.visit;
 
 import dev.bookpost.application.outbox.internal.operations.EmailStatus;
 import dev.bookpost.domain.outbox.MailState;

@@ -1,4 +1,4 @@
-package dev.bookpost.http.outbox.internal;
+package dev.bookpost.http.outbox.internal.visit;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,4 +1,4 @@
-package dev.bookpost.http.outbox.internal.search;
+package dev.bookpost.http.outbox.internal.visit;
 
 import static java.util.Objects.requireNonNullElse;
 
@@ -8,8 +8,6 @@ import dev.bookpost.application.outbox.internal.resend.LossFilter;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
-import dev.bookpost.http.outbox.internal.Parameters;
-import dev.bookpost.http.outbox.internal.Visit;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;

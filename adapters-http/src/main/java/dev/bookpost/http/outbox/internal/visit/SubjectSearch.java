@@ -1,10 +1,9 @@
-package dev.bookpost.http.outbox.internal.search;
+package dev.bookpost.http.outbox.internal.visit;
 
 import dev.bookpost.application.outbox.internal.operations.SubjectFilter;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.http.outbox.internal.Visit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -1,11 +1,10 @@
-package dev.bookpost.http.outbox.internal.search;
+package dev.bookpost.http.outbox.internal.visit;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
-import dev.bookpost.http.outbox.internal.Visit;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,4 +1,4 @@
-package dev.bookpost.persistence.outbox.internal;
+package dev.bookpost.persistence.outbox.internal.deliveries;
 
 import static java.util.Objects.requireNonNull;
 
@@ -27,11 +27,9 @@ import org.jooq.Records;
 import org.jooq.Table;
 import org.jooq.TableField;
 import org.jooq.impl.DSL;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The queries for suppressed addresses that are the same on every database. Each store adds the writes that lock in its own way. */
-@NullMarked
 public abstract class SqlSuppressions implements SuppressionRepository {
     private static final String DOES_NOT_EXIST = "Bounced: the address does not exist";
 
@@ -128,7 +126,7 @@ public abstract class SqlSuppressions implements SuppressionRepository {
         return Page.of(rows, page, MailDesk.Suppression::address);
     }
 
-    @Override
+    /** Implements {@link MailDesk#searchSuppressed}. */
     public Page<SuppressedAddress> search(String text, Page.Request page) {
         Condition matches =
                 text.isEmpty() ? DSL.noCondition() : columns.recipient().contains(text);
