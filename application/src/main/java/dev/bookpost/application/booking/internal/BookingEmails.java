@@ -1,13 +1,14 @@
 package dev.bookpost.application.booking.internal;
 
-import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.BookingMails.Contents;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.MailWords;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.studio.internal.BookingTerms;
@@ -27,14 +28,7 @@ import org.jspecify.annotations.NullMarked;
  * text, so that the payload keeps the shape that earlier releases can send.
  */
 @NullMarked
-public final class BookingEmails {
-    private final Transaction tx;
-    private final BookingFacts facts;
-
-    public BookingEmails(BookingFacts facts) {
-        this.tx = facts.tx();
-        this.facts = facts;
-    }
+public record BookingEmails(BookingFacts facts) {
 
     /** Queues an email about the booking's new status or, if it was moved, its new time. */
     public void sendUpdate(NewMail email, ChangePolicy policy, boolean moved) {
@@ -125,17 +119,7 @@ public final class BookingEmails {
     private void send(NewMail email, ChangePolicy policy, MailWords words, List<String> sentences) {
         Contents contents = rewrite(
                 (Contents) email.contents(), withParagraph(words, String.join(" ", sentences)), policy.freeUntil());
-        tx.outbox()
-                .add(new NewMail(
-                        email.kind(),
-                        email.reference(),
-                        email.group(),
-                        email.recipient(),
-                        email.locale(),
-                        contents,
-                        email.dueAt(),
-                        email.expiresAt(),
-                        email.bulk()));
+        facts.tx().outbox().add(withContents(email, contents));
     }
 
     /**
@@ -152,7 +136,8 @@ public final class BookingEmails {
         MailWords words = withParagraph(
                 withParagraph(contents.words(), describeRequest(dates, resource, texts)),
                 note.isEmpty() ? "" : texts.get("remark.note", note));
-        tx.outbox()
+        facts.tx()
+                .outbox()
                 .add(new NewMail(
                         BookingMails.TO_APPROVE,
                         last.id(),
@@ -174,6 +159,32 @@ public final class BookingEmails {
                         dates.size(),
                         times.day(dates.getFirst().slot().start()),
                         times.day(dates.getLast().slot().start()));
+    }
+
+    /** Returns the payload of an email about some times of a resource, with the names in the reader's language. */
+    public static Notice notice(
+            Resource resource, Locale locale, List<Slot> slots, String detail, String path, Instant fixedAt) {
+        return new Notice(
+                resource.studio().letterhead(locale),
+                resource.name().in(locale),
+                resource.rules().zone(),
+                slots,
+                detail,
+                path,
+                fixedAt);
+    }
+
+    static NewMail withContents(NewMail email, Record contents) {
+        return new NewMail(
+                email.kind(),
+                email.reference(),
+                email.group(),
+                email.recipient(),
+                email.locale(),
+                contents,
+                email.dueAt(),
+                email.expiresAt(),
+                email.bulk());
     }
 
     static MailWords withParagraph(MailWords words, String paragraph) {

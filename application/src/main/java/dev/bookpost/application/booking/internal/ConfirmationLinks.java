@@ -88,14 +88,7 @@ public record ConfirmationLinks(Transaction tx, Instant now) {
     private static NewMail withParagraph(NewMail email, String paragraph) {
         MemberMails.Contents old = (MemberMails.Contents) email.contents();
         MailWords words = BookingEmails.withParagraph(old.words(), paragraph);
-        return new NewMail(
-                email.kind(),
-                email.reference(),
-                email.group(),
-                email.recipient(),
-                email.locale(),
-                new MemberMails.Contents(old.studio(), old.text(), words, old.page(), old.token()),
-                email.dueAt(),
-                email.expiresAt());
+        return BookingEmails.withContents(
+                email, new MemberMails.Contents(old.studio(), old.text(), words, old.page(), old.token()));
     }
 }

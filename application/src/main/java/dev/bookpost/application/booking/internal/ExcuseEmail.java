@@ -31,10 +31,9 @@ public record ExcuseEmail(Transaction tx, Instant now) {
         List<String> sentences = new ArrayList<>();
         sentences.add(texts.get(closed ? "cancellation-excused.closed" : "cancellation-excused.staff"));
         sentences.addAll(new Remarks(new BookingFacts(tx), texts).cost(List.of(booking), resource, now));
-        Notice notice = new Notice(
-                resource.studio().letterhead(locale),
-                resource.name().in(locale),
-                resource.rules().zone(),
+        Notice notice = BookingEmails.notice(
+                resource,
+                locale,
                 List.of(booking.slot()),
                 String.join(" ", sentences),
                 "/bookings/" + booking.id(),

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -31,9 +32,15 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record NewsEmails(LockedBookings locks, Instant now) {
-    /** Returns the group that keeps a member's notices about one resource in order. */
-    public static String group(Resource resource, Member member) {
-        return "news:" + resource.id() + ":" + member.id();
+    /**
+     * Returns an email in the group that keeps a member's notices about one resource in order. It expires when the last
+     * of its times ends.
+     */
+    public static NewMail inOrder(
+            String kind, UUID reference, Resource resource, Member member, Record contents, List<Slot> slots) {
+        String group = "news:" + resource.id() + ":" + member.id();
+        Instant expiresAt = slots.getLast().end();
+        return new NewMail(kind, reference, group, member.email(), member.locale(), contents, null, expiresAt);
     }
 
     /** Sends news about one locked resource to a locked member. Dates with the same topics share an email. */
@@ -80,27 +87,12 @@ public record NewsEmails(LockedBookings locks, Instant now) {
         List<String> details = topics.contains(Topic.CALLED_OFF)
                 ? explainCalledOff(resource, slots, texts)
                 : describe(resource, slots, new Remarks(facts, texts));
-        Notice notice = new Notice(
-                resource.studio().letterhead(locale),
-                resource.name().in(locale),
-                resource.rules().zone(),
-                slots,
-                String.join(" ", details),
-                "/bookings",
-                now);
+        Notice notice = BookingEmails.notice(resource, locale, slots, String.join(" ", details), "/bookings", now);
         DetailsNotice contents = new DetailsNotice(
                 notice,
                 facts.emailedEntries(revised, resource, locale),
                 topics.stream().map(Topic::name).toList());
-        return new NewMail(
-                DetailsNotice.KIND,
-                dates.getFirst().id(),
-                group(resource, member),
-                member.email(),
-                locale,
-                contents,
-                null,
-                slots.getLast().end());
+        return inOrder(DetailsNotice.KIND, dates.getFirst().id(), resource, member, contents, slots);
     }
 
     private static List<String> describe(Resource resource, List<Slot> slots, Remarks remarks) {

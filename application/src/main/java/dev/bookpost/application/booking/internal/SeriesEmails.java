@@ -2,7 +2,6 @@ package dev.bookpost.application.booking.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Resource;
@@ -20,14 +19,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Queues the one email that a member gets about several dates of a series. */
 @NullMarked
-public final class SeriesEmails {
-    private final Transaction tx;
-    private final BookingFacts facts;
-
-    public SeriesEmails(BookingFacts facts) {
-        this.tx = facts.tx();
-        this.facts = facts;
-    }
+public record SeriesEmails(BookingFacts facts) {
 
     /** The dates have the same status. If they were cancelled, {@code byDesk} says that staff did it for the member. */
     public void send(List<Booking> dates, Resource resource, Member member, boolean byDesk) {
@@ -35,7 +27,7 @@ public final class SeriesEmails {
             enqueue(dates, resource, member, byDesk);
         }
         CallRepository.follow(
-                tx,
+                facts.tx(),
                 member,
                 dates.getFirst().id(),
                 dates.stream().flatMap(date -> Change.ofEnded(date).stream()).toList());
@@ -45,7 +37,7 @@ public final class SeriesEmails {
     public void sendDecision(List<Booking> dates, Resource resource, Member member) {
         send(dates, resource, member, false);
         CallRepository.follow(
-                tx,
+                facts.tx(),
                 member,
                 dates.getFirst().id(),
                 dates.stream()
@@ -68,14 +60,8 @@ public final class SeriesEmails {
         String reason = state.reason() == null || state.cancelledBy() == BookingState.Actor.MEMBER
                 ? ""
                 : "\n\n" + texts.get("remark.reason", state.reason());
-        Notice notice = new Notice(
-                resource.studio().letterhead(member.locale()),
-                resource.name().in(member.locale()),
-                resource.rules().zone(),
-                slots,
-                String.join(" ", sentences) + reason,
-                "/bookings",
-                state.fixedAt());
+        Notice notice = BookingEmails.notice(
+                resource, member.locale(), slots, String.join(" ", sentences) + reason, "/bookings", state.fixedAt());
         String kind = switch (state.status()) {
             case PENDING -> Notice.SERIES_REQUESTED;
             case CONFIRMED -> Notice.SERIES_BOOKED;
@@ -85,7 +71,8 @@ public final class SeriesEmails {
         Record contents = kind.equals(SummaryNotice.SERIES_FAILED) ? new SummaryNotice(notice, List.of()) : notice;
         // Sharing a group keeps a cancellation from overtaking the confirmation.
         String group = requireNonNull(first.details().seriesId()).toString();
-        tx.outbox()
+        facts.tx()
+                .outbox()
                 .add(new NewMail(
                         kind,
                         first.id(),

@@ -125,24 +125,11 @@ final class ClassMoveEmail {
         if (!stayed.isEmpty()) {
             detail += "\n\n" + describeStayed(new NewsEmails(locks.forEmails(), now), resource, times);
         }
-        Notice notice = new Notice(
-                resource.studio().letterhead(locale),
-                resource.name().in(locale),
-                resource.rules().zone(),
-                slots,
-                detail,
-                "/bookings",
-                now);
+        Notice notice = BookingEmails.notice(resource, locale, slots, detail, "/bookings", now);
+        SummaryNotice contents = new SummaryNotice(notice, facts.emailedEntries(bookings, resource, locale));
         tx.outbox()
-                .add(new NewMail(
-                        SummaryNotice.CLASS_MOVED,
-                        reference(member),
-                        NewsEmails.group(resource, member),
-                        member.email(),
-                        locale,
-                        new SummaryNotice(notice, facts.emailedEntries(bookings, resource, locale)),
-                        null,
-                        slots.getLast().end()));
+                .add(NewsEmails.inOrder(
+                        SummaryNotice.CLASS_MOVED, reference(member), resource, member, contents, slots));
     }
 
     private String describeStayed(NewsEmails news, Resource resource, Times times) {
