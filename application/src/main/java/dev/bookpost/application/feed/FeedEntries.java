@@ -3,6 +3,7 @@ package dev.bookpost.application.feed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.booking.internal.Remarks;
 import dev.bookpost.application.directory.internal.VisitBatches;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Transaction;
@@ -23,7 +24,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -165,7 +165,7 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
                 booking.state(),
                 booking.slot(),
                 title,
-                place(resource),
+                Remarks.place(resource, reader.locale()),
                 publicUrl + "/bookings/" + booking.id());
     }
 
@@ -178,13 +178,7 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
                 BookingState.confirmed(now),
                 slot,
                 resource.name().in(reader.locale()) + " · " + booked + "/" + resource.capacity(),
-                place(resource),
+                Remarks.place(resource, reader.locale()),
                 publicUrl + "/studio/bookings?" + query);
-    }
-
-    private String place(Resource resource) {
-        Locale locale = reader.locale();
-        return CalendarEntry.place(
-                resource.place(locale), resource.studio().address().in(locale));
     }
 }

@@ -29,8 +29,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.internal.BookingTerms;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
 import java.time.ZonedDateTime;
@@ -174,9 +172,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
                     Cancellation.by(locks.facts(), actor, found, memberAsked, excused, reason, clock.instant());
             List<Booking> dates = datesFrom(locks, locks.lock(found));
             // Only a date's own email removes its own calendar invitation.
-            Set<UUID> separate = InternalRepositories.of(tx)
-                    .terms()
-                    .marked(dates.stream().map(Booking::id).toList(), BookingTerms.Mark.EMAILED_SEPARATELY);
+            Set<UUID> separate = locks.facts().emailedSeparately(dates);
             List<Booking> cancelled = new ArrayList<>();
             for (Booking date : dates) {
                 Booking prepared = cancellation.prepare(date, resource);

@@ -150,19 +150,21 @@ public final class BookingFacts {
                         && date.state().status() == Status.PENDING)
                 .filter(date -> !resource.isCalledOff(date.slot()))
                 .toList();
-        Set<UUID> separate = InternalRepositories.of(tx)
-                .terms()
-                .marked(pending.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
+        Set<UUID> separate = emailedSeparately(pending);
         List<Booking> together =
                 pending.stream().filter(date -> !separate.contains(date.id())).toList();
         return together.stream().anyMatch(date -> date.id().equals(booking.id())) ? together : List.of(booking);
     }
 
+    /** Returns the ids of the dates of a series that have had an email of their own. */
+    public Set<UUID> emailedSeparately(List<Booking> dates) {
+        List<UUID> ids = dates.stream().map(Booking::id).toList();
+        return InternalRepositories.of(tx).terms().marked(ids, Mark.EMAILED_SEPARATELY);
+    }
+
     /** Returns the current form of the calendar entries that earlier emails added. The summary of a series added none. */
     public List<CalendarEntry> emailedEntries(List<Booking> bookings, Resource resource, Locale locale) {
-        Set<UUID> separate = InternalRepositories.of(tx)
-                .terms()
-                .marked(bookings.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
+        Set<UUID> separate = emailedSeparately(bookings);
         Studio studio = resource.studio();
         return bookings.stream()
                 .filter(booking -> booking.state().status() == Status.CONFIRMED)
@@ -174,8 +176,7 @@ public final class BookingFacts {
                         booking.slot(),
                         CalendarEntry.title(
                                 resource.name().in(locale), studio.name().in(locale)),
-                        CalendarEntry.place(
-                                resource.place(locale), studio.address().in(locale)),
+                        Remarks.place(resource, locale),
                         "/bookings/" + booking.id()))
                 .toList();
     }

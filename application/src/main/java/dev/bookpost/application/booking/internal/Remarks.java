@@ -64,7 +64,7 @@ public record Remarks(BookingFacts facts, Texts texts) {
         return spans.isEmpty() ? List.of() : List.of(texts.get("remark.length", spans));
     }
 
-    static String place(Resource resource, Locale locale) {
+    public static String place(Resource resource, Locale locale) {
         return CalendarEntry.place(
                 resource.place(locale), resource.studio().address().in(locale));
     }
