@@ -17,10 +17,13 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -79,7 +82,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
         }
         successors.removeIf(this::isSettled);
         schedules.replaceSuccessors(after.id(), successors);
-        carrySubstitutes(matcher);
+        moveSubstitutes(tx, after, now, old -> newTimeOfSubstitute(old, matcher));
         return carried;
     }
 
@@ -139,37 +142,37 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
     }
 
     /** A substitute of a session that has bookings moves when they do. */
-    private void carrySubstitutes(SessionMatcher matcher) {
-        SubstitutionRepository substitutions = StudioRepositories.of(tx).substitutions();
-        List<Substitution> moving = substitutions.during(Slot.of(now, ChronoUnit.CENTURIES.getDuration())).stream()
-                .filter(change -> change.resourceId().equals(after.id())
-                        && !isSession(change.slot().start()))
-                .filter(change -> matcher.successorsOf(change.slot().start()).size() == 1)
-                .filter(change -> tx.bookings()
-                        .liveAt(after.id(), before.sessionAt(change.slot().start()))
-                        .isEmpty())
-                .toList();
-        move(
-                substitutions,
-                after,
-                moving,
-                old -> after.sessionAt(matcher.successorsOf(old.start()).getFirst()));
+    private Optional<Slot> newTimeOfSubstitute(Slot old, SessionMatcher matcher) {
+        List<Instant> starts = isSession(old.start()) ? List.of() : matcher.successorsOf(old.start());
+        boolean movesNow = starts.size() == 1
+                && tx.bookings()
+                        .liveAt(after.id(), before.sessionAt(old.start()))
+                        .isEmpty();
+        return movesNow ? Optional.of(after.sessionAt(starts.getFirst())) : Optional.empty();
     }
 
-    /** Moves substitutes to other sessions of a resource, except to those that already have one. */
-    public static void move(
-            SubstitutionRepository substitutions,
-            Resource resource,
-            List<Substitution> moving,
-            UnaryOperator<Slot> target) {
-        moving.forEach(change -> substitutions.removeOverlapping(resource.id(), change.slot()));
-        for (Substitution change : moving) {
-            Slot period = resource.rules().withBreak(target.apply(change.slot()));
+    /**
+     * Moves substitutes to other sessions of a resource, except to those that already have one.
+     *
+     * @param target returns the session that replaces an old time, or nothing if its substitute stays
+     */
+    public static void moveSubstitutes(
+            Transaction tx, Resource resource, Instant now, Function<Slot, Optional<Slot>> target) {
+        SubstitutionRepository substitutions = StudioRepositories.of(tx).substitutions();
+        Map<Substitution, Slot> moving = new LinkedHashMap<>();
+        for (Substitution change : substitutions.during(Slot.of(now, ChronoUnit.CENTURIES.getDuration()))) {
+            if (change.resourceId().equals(resource.id())) {
+                target.apply(change.slot()).ifPresent(session -> moving.put(change, session));
+            }
+        }
+        moving.keySet().forEach(change -> substitutions.removeOverlapping(resource.id(), change.slot()));
+        moving.forEach((change, session) -> {
+            Slot period = resource.rules().withBreak(session);
             if (substitutions.during(period).stream()
                     .noneMatch(other -> other.resourceId().equals(resource.id()))) {
                 substitutions.add(new Substitution(resource.id(), period, change.teacher()));
             }
-        }
+        });
     }
 
     /** Whether the class meets at the old time again, and no cancellation has moved away from it. */

@@ -8,14 +8,11 @@ import dev.bookpost.application.timetable.internal.ClassMoves.Result;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -38,7 +35,8 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
                 .filter(booking -> booking.state().isLive())
                 .toList());
         Map<UUID, ClassMoveEmail> emails = new LinkedHashMap<>();
-        moveSubstitutes();
+        ChangedSessions.moveSubstitutes(
+                locks.tx(), resource, now, old -> old.start().isAfter(now) ? target(old) : Optional.empty());
         List<WaitlistEntry> entries = takeOffWaitlists();
         decision.releaseSeats(
                 remaining.stream().map(booking -> booking.slot().start()).collect(Collectors.toSet()));
@@ -133,16 +131,6 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
         TimeRules rules = resource.rules();
         return decision.target(old.start())
                 .filter(slot -> slot.start().isAfter(now) && rules.isScheduled(slot) && !rules.isClosed(slot));
-    }
-
-    private void moveSubstitutes() {
-        SubstitutionRepository substitutions = StudioRepositories.of(locks.tx()).substitutions();
-        List<Substitution> moving = substitutions.during(Slot.of(now, ChronoUnit.CENTURIES.getDuration())).stream()
-                .filter(change -> change.resourceId().equals(resource.id())
-                        && change.slot().start().isAfter(now))
-                .filter(change -> target(change.slot()).isPresent())
-                .toList();
-        ChangedSessions.move(substitutions, resource, moving, old -> target(old).orElseThrow());
     }
 
     /**
