@@ -137,8 +137,7 @@ record TimetablePages(Pages pages) {
                 lesson.free() == 0
                         ? page.join(page.text("full"), page.text("waitlist"))
                         : page.text("seats.left", lesson.free()),
-                page.base() + "/resources/" + lesson.resource().id() + "/book?start=" + slot.start() + "&minutes="
-                        + slot.length().toMinutes());
+                page.base() + Destination.choice(lesson.resource().id(), slot));
     }
 
     private List<Entry> forStaff(Page page, LocalDate first, List<Lesson> lessons) {

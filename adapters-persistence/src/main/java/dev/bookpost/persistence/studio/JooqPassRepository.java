@@ -3,7 +3,6 @@ package dev.bookpost.persistence.studio;
 import static dev.bookpost.persistence.generated.Tables.BOOKING;
 import static dev.bookpost.persistence.generated.tables.MemberPass.MEMBER_PASS;
 
-import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.persistence.generated.tables.MemberPass;
@@ -32,9 +31,7 @@ record JooqPassRepository(DSLContext db) implements PassRepository {
         return DSL.field(DSL.selectCount()
                 .from(BOOKING)
                 .where(BOOKING.PASS_ID.eq(pass.ID))
-                .and(BOOKING.STATUS
-                        .in(Status.PENDING.name(), Status.CONFIRMED.name())
-                        .or(BOOKING.CANCELLED_LATE))
+                .and(JooqCallRepository.IS_LIVE.or(BOOKING.CANCELLED_LATE))
                 .andNot(BOOKING.WAIVED));
     }
 

@@ -5,7 +5,6 @@ import static dev.bookpost.persistence.generated.Tables.BOOKING_TERMS;
 import static dev.bookpost.persistence.generated.Tables.CLOSURE_CHECK;
 import static dev.bookpost.persistence.generated.Tables.RESOURCE_ARCHIVE;
 
-import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
 import dev.bookpost.domain.studio.internal.TermsRepository;
@@ -60,11 +59,16 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
 
     @Override
     public void mark(UUID bookingId, Mark mark) {
-        db.insertInto(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID, column(mark))
-                .values(bookingId, true)
+        set(bookingId, column(mark), true);
+    }
+
+    /** Sets one of a booking's terms, and adds its row if it has none. */
+    private <T> void set(UUID bookingId, Field<T> column, T value) {
+        db.insertInto(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID, column)
+                .values(bookingId, value)
                 .onConflict(BOOKING_TERMS.BOOKING_ID)
                 .doUpdate()
-                .set(column(mark), true)
+                .set(column, value)
                 .execute();
     }
 
@@ -94,7 +98,7 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
                 .select(DSL.select(BOOKING.ID, DSL.val(freeCancelHours))
                         .from(BOOKING)
                         .where(BOOKING.RESOURCE_ID.eq(resourceId), BOOKING.ENDS_AT.gt(now))
-                        .and(BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name())))
+                        .and(JooqCallRepository.IS_LIVE))
                 .onConflict(BOOKING_TERMS.BOOKING_ID)
                 .doUpdate()
                 .set(
@@ -135,12 +139,7 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
 
     @Override
     public void recordReleased(UUID bookingId, Instant start) {
-        db.insertInto(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID, BOOKING_TERMS.RELEASED_START)
-                .values(bookingId, start)
-                .onConflict(BOOKING_TERMS.BOOKING_ID)
-                .doUpdate()
-                .set(BOOKING_TERMS.RELEASED_START, start)
-                .execute();
+        set(bookingId, BOOKING_TERMS.RELEASED_START, start);
     }
 
     @Override

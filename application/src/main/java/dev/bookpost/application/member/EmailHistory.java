@@ -5,6 +5,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.storage.Portions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -23,8 +24,7 @@ final class EmailHistory {
     static Page<TrackedMail> read(Transaction tx, List<UUID> references, Page.Request request) {
         long before = Faults.readOne("cursor", request.after(), Long.MAX_VALUE, "fault.cursor", Long::valueOf);
         List<TrackedMail> latest = List.of();
-        for (int from = 0; from < references.size(); from += REFERENCES_AT_ONCE) {
-            List<UUID> batch = references.subList(from, Math.min(references.size(), from + REFERENCES_AT_ONCE));
+        for (List<UUID> batch : Portions.ofSize(references, REFERENCES_AT_ONCE)) {
             latest = Stream.concat(latest.stream(), tx.outbox().about(batch).stream())
                     .filter(email -> email.seq() < before && !BookingMails.isForStaff(email.kind()))
                     .sorted(Comparator.comparingLong(TrackedMail::seq).reversed())

@@ -19,7 +19,6 @@ import dev.bookpost.domain.studio.internal.NoticeRepository.Known;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,12 +141,10 @@ public record Untold(Transaction tx, Instant now) {
 
     private List<BookedTime> times(Filter filter, BiPredicate<Resource, BookedTime> wanted) {
         List<BookedTime> times = InternalRepositories.of(tx).notices().times(filter);
-        Map<UUID, Resource> resources = new HashMap<>();
-        if (!times.isEmpty()) {
-            tx.resources().all().forEach(resource -> resources.put(resource.id(), resource));
-        }
+        Function<UUID, Resource> resources =
+                tx.resources().lookupOf(times.stream().map(BookedTime::resourceId));
         return times.stream()
-                .filter(time -> wanted.test(requireNonNull(resources.get(time.resourceId())), time))
+                .filter(time -> wanted.test(resources.apply(time.resourceId()), time))
                 .toList();
     }
 

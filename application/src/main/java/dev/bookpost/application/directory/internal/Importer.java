@@ -12,6 +12,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.internal.storage.Portions;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
@@ -118,8 +119,6 @@ public record Importer(Transactions transactions, Clock clock) {
 
     /** On a busy server, one statement for a whole file can outlast the network timeout. */
     private static <T> void inBatches(List<T> items, Consumer<List<T>> work) {
-        for (int from = 0; from < items.size(); from += BATCH) {
-            work.accept(items.subList(from, Math.min(items.size(), from + BATCH)));
-        }
+        Portions.ofSize(items, BATCH).forEach(work);
     }
 }

@@ -13,8 +13,9 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.internal.storage.Portions;
+import dev.bookpost.domain.studio.internal.CalledOff;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -22,10 +23,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +52,7 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
         String cleanReason = Bookings.cleanReason(reason);
         List<UUID> found = transactions.call(tx -> find(tx, resourceId, period));
         int cancelled = 0;
-        for (int from = 0; from < found.size(); from += CANCELLED_PER_TRANSACTION) {
-            List<UUID> batch = found.subList(from, Math.min(found.size(), from + CANCELLED_PER_TRANSACTION));
+        for (List<UUID> batch : Portions.ofSize(found, CANCELLED_PER_TRANSACTION)) {
             cancelled += transactions.call(tx -> cancel(tx, batch, cleanReason));
         }
         return cancelled;
@@ -70,9 +68,7 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
             Booking booking = locks.lock(seen);
             Resource resource = locks.resource(booking.resourceId());
             if (isCancellable(booking) && resource.isCalledOff(booking.slot(), clock.instant())) {
-                String why = reason != null
-                        ? reason
-                        : reasonFor(resource.rules(), booking.slot()).orElse(null);
+                String why = reason != null ? reason : CalledOff.closureReason(resource.rules(), booking.slot());
                 locks.seats()
                         .changeStatus(
                                 booking, BookingState.cancelled(BookingState.Actor.OPERATOR, why, clock.instant()));
@@ -80,13 +76,6 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
             }
         }
         return cancelled;
-    }
-
-    private static Optional<String> reasonFor(TimeRules rules, Slot slot) {
-        return rules.closures().stream()
-                .filter(closure -> rules.withOnlyClosures(List.of(closure)).isClosed(slot))
-                .flatMap(closure -> Stream.ofNullable(closure.reason()))
-                .findFirst();
     }
 
     private List<UUID> find(Transaction tx, @Nullable UUID resourceId, @Nullable Slot period) {
