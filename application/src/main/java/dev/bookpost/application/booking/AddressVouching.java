@@ -1,7 +1,6 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,18 +15,14 @@ final class AddressVouching {
     /** Call it after the booking is written, and before the listeners choose their emails. */
     static void record(BookingEvent event, BookingLocks locks) {
         Booking booking = event.booking();
-        boolean isNewRequest = isPending(booking)
+        boolean isNewRequest = BookingNotifications.isPending(booking)
                 && switch (event) {
                     case BookingEvent.Created created -> !locks.notes().isHeldForAddress(booking.id());
-                    case BookingEvent.Moved moved -> !isPending(moved.before());
+                    case BookingEvent.Moved moved -> !BookingNotifications.isPending(moved.before());
                     default -> false;
                 };
         if (isNewRequest && !locks.member(booking.memberId()).emailConfirmed()) {
             locks.facts().mark(booking.id(), BookingTerms.Mark.ADDRESS_VOUCHED);
         }
-    }
-
-    private static boolean isPending(Booking booking) {
-        return booking.state().status() == BookingState.Status.PENDING;
     }
 }

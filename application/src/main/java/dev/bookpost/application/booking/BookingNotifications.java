@@ -198,7 +198,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
         }
     }
 
-    private static boolean isPending(Booking booking) {
+    static boolean isPending(Booking booking) {
         return booking.state().status() == BookingState.Status.PENDING;
     }
 

@@ -74,13 +74,7 @@ public final class Seats {
         }
         return resource.rules()
                 .objectionTo(request.slot(), lifecycle.now(), request.window())
-                .or(() -> objectionFromUpcoming(
-                        new OwnOverlaps(locks.tx(), upcoming.get(), lifecycle.now()),
-                        request.memberId(),
-                        request.actor().role(),
-                        resource,
-                        request.slot()))
-                .or(() -> lifecycle.objectionTo(locks.tx(), request.memberId(), resource, request.slot()))
+                .or(() -> objectionToMember(locks.tx(), lifecycle, request, resource, upcoming.get()))
                 .or(() -> isFree.getAsBoolean() ? Optional.empty() : Optional.of(Code.SLOT_TAKEN));
     }
 
@@ -88,12 +82,17 @@ public final class Seats {
     public static Optional<Code> objectionToMember(
             Transaction tx, BookingLifecycle lifecycle, SeatRequest request, Resource resource) {
         List<Booking> ahead = tx.bookings().findAhead(request.memberId(), lifecycle.now());
-        return objectionFromUpcoming(
-                        new OwnOverlaps(tx, ahead, lifecycle.now()),
-                        request.memberId(),
-                        request.actor().role(),
-                        resource,
-                        request.slot())
+        return objectionToMember(tx, lifecycle, request, resource, ahead);
+    }
+
+    private static Optional<Code> objectionToMember(
+            Transaction tx,
+            BookingLifecycle lifecycle,
+            SeatRequest request,
+            Resource resource,
+            List<Booking> upcoming) {
+        OwnOverlaps ahead = new OwnOverlaps(tx, upcoming, lifecycle.now());
+        return objectionFromUpcoming(ahead, request.memberId(), request.actor().role(), resource, request.slot())
                 .or(() -> lifecycle.objectionTo(tx, request.memberId(), resource, request.slot()));
     }
 

@@ -33,13 +33,12 @@ public record PassCharges() implements BookingListener {
     public BookingDetails beforeWrite(BookingEvent event, BookingLocks locks) {
         Booking booking = event.booking();
         BookingDetails details = booking.details();
-        boolean newTime = event instanceof BookingEvent.Created
-                || (event instanceof BookingEvent.Moved moved
-                        && !moved.before().slot().start().equals(booking.slot().start()));
         // A booking that needed no pass never needs one.
-        if (!newTime
+        boolean mayNeedPass = event instanceof BookingEvent.Created
                 || (event instanceof BookingEvent.Moved moved
-                        && moved.before().details().passId() == null)) {
+                        && !moved.before().slot().start().equals(booking.slot().start())
+                        && moved.before().details().passId() != null);
+        if (!mayNeedPass) {
             return details;
         }
         Resource resource = locks.resource(booking.resourceId());
