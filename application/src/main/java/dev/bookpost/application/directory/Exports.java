@@ -55,6 +55,7 @@ public record Exports(Transactions transactions) {
     /** Returns one batch of bookings in order of start time. The cursor is null for the first. */
     public Page<Visit> bookings(Member reader, Filter filter, @Nullable String cursor) {
         Access.toRead(reader);
-        return transactions.call(tx -> VisitBatches.read(tx, filter, new Page.Request(cursor, BATCH)));
+        return transactions.call(tx ->
+                VisitBatches.complete(tx, tx.bookings().list(filter, new Page.Request(cursor, BATCH))));
     }
 }

@@ -26,7 +26,7 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
                 send(NotificationTopic.LATE_CANCELLATIONS, Notice.STAFF_LATE_MOVE, moved.before(), locks);
             }
         } else if (booking.state().status() == Status.CONFIRMED
-                && !subscribers(NotificationTopic.BOOKINGS, locks).isEmpty()
+                && !locks.facts().subscribers(NotificationTopic.BOOKINGS).isEmpty()
                 && !continuesSeries(booking, locks)) {
             send(NotificationTopic.BOOKINGS, Notice.STAFF_BOOKING, booking, locks);
         } else if (booking.details().cancelledLate() && !booking.details().waived()) {
@@ -59,7 +59,7 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
     }
 
     private static void send(NotificationTopic topic, String kind, Booking booking, BookingLocks locks) {
-        for (Member staff : subscribers(topic, locks)) {
+        for (Member staff : locks.facts().subscribers(topic)) {
             Notice.Draft.about(kind, booking, locks.resource(booking.resourceId()))
                     .send(
                             locks.tx().outbox(),
@@ -75,15 +75,11 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
             return;
         }
         Resource resource = locks.resource(booking.resourceId());
-        for (Member staff : subscribers(NotificationTopic.APPROVAL_REQUESTS, locks)) {
+        for (Member staff : locks.facts().subscribers(NotificationTopic.APPROVAL_REQUESTS)) {
             if (!staff.email().equals(standard.operators())) {
                 new BookingEmails(locks.facts())
                         .requestApproval(dates, resource, member, staff.email(), staff.locale());
             }
         }
-    }
-
-    private static List<Member> subscribers(NotificationTopic topic, BookingLocks locks) {
-        return locks.facts().subscribers(topic);
     }
 }

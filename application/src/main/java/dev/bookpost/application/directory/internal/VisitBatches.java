@@ -4,7 +4,6 @@ import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
@@ -17,11 +16,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class VisitBatches {
     private VisitBatches() {}
-
-    /** Returns one batch in order of start time. The caller checks access. */
-    public static Page<Visit> read(Transaction tx, Filter filter, Page.Request request) {
-        return complete(tx, tx.bookings().list(filter, request));
-    }
 
     /** Adds the members and resources to a batch of bookings. */
     public static Page<Visit> complete(Transaction tx, Page<Booking> page) {

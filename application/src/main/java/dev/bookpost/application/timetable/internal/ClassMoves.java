@@ -69,11 +69,7 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
     }
 
     /** How many bookings moved, how many members they belong to, and how many had to stay for each reason. */
-    public record Result(int moved, int members, Map<Obstacle, Integer> stayed) {
-        public int left() {
-            return stayed.values().stream().mapToInt(Integer::intValue).sum();
-        }
-    }
+    public record Result(int moved, int members, Map<Obstacle, Integer> stayed) {}
 
     /** Returns the old times whose upcoming bookings have a time to move to, or nothing if the resource is not a class. */
     public List<OldTime> list(Member reader, UUID resourceId) {

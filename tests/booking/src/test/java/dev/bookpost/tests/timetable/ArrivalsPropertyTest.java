@@ -229,9 +229,9 @@ class ArrivalsPropertyTest {
                                     oldTimes.stream()
                                             .collect(Collectors.toMap(
                                                     ClassMoves.OldTime::from, ClassMoves.OldTime::suggested)))
-                            .left())
+                            .stayed())
                     .as("left behind by %s", oldTimes)
-                    .isZero();
+                    .isEmpty();
         }
     }
 
