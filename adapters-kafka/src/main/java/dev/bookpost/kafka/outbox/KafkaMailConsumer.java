@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
@@ -125,9 +126,11 @@ public final class KafkaMailConsumer extends ForwardingGateway implements AutoCl
         } else {
             consumer.pause(consumer.assignment());
         }
-        StreamSupport.stream(consumer.poll(Duration.ZERO).spliterator(), false)
+        ConsumerRecords<UUID, UUID> polled = consumer.poll(Duration.ZERO);
+        StreamSupport.stream(polled.spliterator(), false)
                 .sorted(Comparator.comparingLong(ConsumerRecord::timestamp)) // a poll lists one partition after another
                 .forEach(record -> records.put(record.key(), record.value()));
+        polled.forEach(record -> records.put(record.key(), record.value())); // the latest lease, even if clocks differ
         if (records.keySet().remove(null)) {
             log.warn("Skipped records in {} that do not refer to an email", consumer.subscription());
         }

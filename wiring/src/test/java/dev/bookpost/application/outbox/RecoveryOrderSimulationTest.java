@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.InjectedFault.Stage;
 import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
+import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.WaitRepository;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker can learn at any step of a round that its probe was accepted. Held urgent emails must still go first. */
 class RecoveryOrderSimulationTest extends SimulationFixture {
@@ -59,12 +63,7 @@ class RecoveryOrderSimulationTest extends SimulationFixture {
     @Test
     void bulk_emails_wait_until_the_last_batch_of_urgent_ones_is_woken() {
         resets.forEach(simulation.store::add);
-        WaitRepository waits = simulation.store.waits().orElseThrow();
-        waits.save(
-                resets.stream()
-                        .map(email -> email.stored.with(email.stored.progress().waitingFor(ofMinutes(5))))
-                        .toList(),
-                new WaitRepository.Wait("QUOTA", HeldEmails.partyOf("", false)));
+        sleep(resets, HeldEmails.partyOf("", false));
         HeldEmails held = new HeldEmails();
 
         held.wakeNext(simulation.store, RESETS - 1, 0);
@@ -72,6 +71,53 @@ class RecoveryOrderSimulationTest extends SimulationFixture {
 
         held.wakeNext(simulation.store, RESETS - 1, 0);
         assertThat(held.hasUrgentToWake()).isFalse();
+    }
+
+    @Test
+    void bulk_emails_that_wait_for_the_primary_do_not_count_as_urgent() {
+        newsletter.forEach(simulation.store::add);
+        HeldEmails held = new HeldEmails();
+        held.wakeNext(simulation.store, 1, 0); // a start wakes every party
+        sleep(newsletter, HeldEmails.NEEDS_PRIMARY);
+
+        held.onRecovery("", true);
+
+        assertThat(held.wakeNext(simulation.store, 1, 0)).as("more to wake").isTrue();
+        assertThat(held.hasUrgentToWake()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0,1,2,3,4,5,6,7})
+    void a_bulk_email_that_waits_for_urgent_ones_keeps_its_senders_probe(int step) {
+        SimulatedEmail other = newsletter.getFirst();
+        other.sender = 1;
+        newsletter.forEach(email -> email.isBulk = true);
+        var blocked = InjectedFault.outage(Stage.MAIL, "550 Sender blocked", InjectedFault.FOREVER).behaviour(new Random(1));
+        // Nothing wakes this party, so the probe is overdue when the other sender recovers.
+        simulation.at(ofMinutes(1), () -> sleep(List.of(other), HeldEmails.partyOf("nobody", true)));
+        List<Duration> accepted = new ArrayList<>();
+        simulation.primary.behaviour = (email, now) -> {
+            if (email == other || now.compareTo(ofMinutes(10)) < 0) {
+                return blocked.apply(email, now);
+            }
+            if (accepted.isEmpty()) {
+                simulation.at(now.plus(ofMillis(5)), () -> claimWithReplyAt(step, List.of(other)));
+            }
+            accepted.add(now);
+            return SimulatedProvider.ACCEPT;
+        };
+
+        simulation.run(ofMinutes(13));
+
+        assertThat(other.tries).map(SimulatedEmail.Try::at)
+                .anyMatch(at -> at.minus(accepted.getFirst()).abs().compareTo(ofSeconds(3)) < 0);
+    }
+
+    private void sleep(List<SimulatedEmail> emails, int party) {
+        List<Mail> asleep = emails.stream()
+                .map(email -> email.stored.with(email.stored.progress().waitingFor(ofMinutes(30))))
+                .toList();
+        simulation.store.waits().orElseThrow().save(asleep, new WaitRepository.Wait("QUOTA", party));
     }
 
     /**

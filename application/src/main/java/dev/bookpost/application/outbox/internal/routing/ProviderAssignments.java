@@ -112,6 +112,9 @@ public final class ProviderAssignments {
             @Nullable Assignment stored,
             boolean hasRecords,
             Map<UUID, Assignment> changed) {
+        if (yieldsToUrgent(mail)) { // before the placement, which could give it a probe's turn
+            return mail.with(mail.progress().waitingFor(Duration.ZERO));
+        }
         Assignment before = stored == null ? new Assignment(routes.getFirst().name(), 0, mail.readAt()) : stored;
         Placement placement = place(mail, target, before, hasRecords && routes.size() > 1);
         if (placement.decision() instanceof Decision.Wait wait) {
@@ -120,8 +123,7 @@ public final class ProviderAssignments {
             }
             return putBack(mail, wait, outbox.waits().isPresent());
         }
-        // This follows the placement, because the breakers may have closed just before that.
-        if (held.hasUrgentToWake() && positions.of(mail).isBulk()) {
+        if (yieldsToUrgent(mail)) { // the breakers may have closed during the placement
             return mail.with(mail.progress().waitingFor(Duration.ZERO));
         }
         Assignment next = hasRecords ? next(mail, before, placement.route()) : before;
@@ -131,6 +133,10 @@ public final class ProviderAssignments {
             changed.put(mail.id(), next);
         }
         return mail;
+    }
+
+    private boolean yieldsToUrgent(Mail mail) {
+        return held.hasUrgentToWake() && positions.of(mail).isBulk();
     }
 
     private static Choice choiceOf(Mail mail, Assignment before, Assignment next, Route route) {
