@@ -167,41 +167,41 @@ public final class JooqOutboxStore implements OperatorStore {
     }
 
     @Override
-    public UUID addCopies(Connection connection, List<EncodedEmail> copies) throws SQLException {
-        return addReturningFirstId(connection, new SiblingEmails(copies, null));
+    public UUID addCopies(Connection connection, List<EncodedEmail> siblings) throws SQLException {
+        return addReturningFirstId(connection, new SiblingEmails(siblings, null));
     }
 
     @Override
-    public UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
-        return addReturningFirstId(connection, new SiblingEmails(copies, subject));
+    public UUID addWithSubject(Connection connection, List<EncodedEmail> siblings, String subject) throws SQLException {
+        return addReturningFirstId(connection, new SiblingEmails(siblings, subject));
     }
 
     @Internal
     @Override
-    public AddedEmail addReturningCode(Connection connection, SiblingEmails copies, @Nullable UUID sharedId)
+    public AddedEmail addReturningCode(Connection connection, SiblingEmails siblings, @Nullable UUID sharedId)
             throws SQLException {
-        EncodedEmail email = copies.emails().getFirst();
+        EncodedEmail email = siblings.emails().getFirst();
         AddedEmail first = encoding.write(connection, () -> inserts.insertReturningCode(connection, email, sharedId));
-        addOthersAndSubject(connection, copies, first.id());
+        addOthersAndSubject(connection, siblings, first.id());
         return first;
     }
 
-    private UUID addReturningFirstId(Connection connection, SiblingEmails copies) throws SQLException {
-        UUID first = add(connection, copies.emails().getFirst());
-        addOthersAndSubject(connection, copies, first);
+    private UUID addReturningFirstId(Connection connection, SiblingEmails siblings) throws SQLException {
+        UUID first = add(connection, siblings.emails().getFirst());
+        addOthersAndSubject(connection, siblings, first);
         return first;
     }
 
-    private void addOthersAndSubject(Connection connection, SiblingEmails copies, UUID firstId) throws SQLException {
-        List<EncodedEmail> emails = copies.emails();
+    private void addOthersAndSubject(Connection connection, SiblingEmails siblings, UUID firstId) throws SQLException {
+        List<EncodedEmail> emails = siblings.emails();
         List<UUID> ids = new ArrayList<>(List.of(firstId));
         if (emails.size() > 1 && !inserts.wasDuplicate(connection, emails.getFirst())) {
-            for (EncodedEmail copy : emails.subList(1, emails.size())) {
-                ids.add(add(connection, copy));
+            for (EncodedEmail sibling : emails.subList(1, emails.size())) {
+                ids.add(add(connection, sibling));
             }
         }
-        if (copies.keptSubject() != null) {
-            inserts.keepSubject(connection, ids, copies.keptSubject());
+        if (siblings.keptSubject() != null) {
+            inserts.keepSubject(connection, ids, siblings.keptSubject());
         }
     }
 

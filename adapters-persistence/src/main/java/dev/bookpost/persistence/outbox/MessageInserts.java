@@ -59,7 +59,7 @@ final class MessageInserts {
         return new AddedEmail(original, tracked.codeOfOriginal(connection, original, sharedId != null));
     }
 
-    /** Stores the contents unless another copy has, and returns their id. Returns null if the email shares none. */
+    /** Stores the contents unless a sibling has, and returns their id. Returns null if the email shares none. */
     private @Nullable UUID storeSharedContents(Connection connection, EncodedEmail email) throws SQLException {
         UUID key = email.contentKey();
         if (key == null) {

@@ -49,18 +49,18 @@ public interface LibraryStore extends OutboxStore {
     }
 
     /**
-     * Stores the copies, and returns the first one's id and the code in its Message-ID. By default the code is unknown.
+     * Stores the siblings, and returns the first one's id and the code in its Message-ID. By default the code is unknown.
      *
      * <p>A store must not read a new email back to answer. In the application's transaction, that needs another privilege, causes
      * conflicts under SERIALIZABLE, and starts MySQL's snapshot.
      *
-     * @param sharedId the id of all copies if they will be combined, and otherwise null
+     * @param sharedId the id of all siblings if they will be combined, and otherwise null
      * @hidden
      */
     @Internal
-    default AddedEmail addReturningCode(Connection connection, SiblingEmails copies, @Nullable UUID sharedId)
+    default AddedEmail addReturningCode(Connection connection, SiblingEmails siblings, @Nullable UUID sharedId)
             throws SQLException {
-        return new AddedEmail(copies.addTo(this, connection), Optional.empty());
+        return new AddedEmail(siblings.addTo(this, connection), Optional.empty());
     }
 
     /** Withdraws the email in the connection's transaction, unless it is in flight or finished. */
@@ -80,8 +80,8 @@ public interface LibraryStore extends OutboxStore {
     List<TrackedMail> findByReference(UUID reference);
 
     /**
-     * Makes a dead email due again, unless it has expired, is suppressed or has a later email in its group. A copy of
-     * it to another recipient is not a later email.
+     * Makes a dead email due again, unless it has expired, is suppressed, was replaced by a later copy or has a later
+     * email in its group. The same message to another recipient is not a later email.
      */
     boolean requeue(UUID id);
 

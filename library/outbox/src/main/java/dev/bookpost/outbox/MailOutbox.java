@@ -84,8 +84,8 @@ public interface MailOutbox extends AutoCloseable {
      * Makes a dead email due now, with a full set of attempts. {@link JdbcMailOutbox#tryRequeue} also says why one is
      * refused.
      *
-     * @return false if the email is not dead, has expired, goes to a suppressed address, or has a later email in its
-     *     group. A copy of it to another recipient is not a later email
+     * @return false if the email is not dead, has expired, goes to a suppressed address, was replaced by a later
+     *     copy, or has a later email in its group. The same message to another recipient is not a later email
      * @throws OutboxStoreException if the database fails
      */
     boolean requeue(UUID id);

@@ -87,12 +87,13 @@ class RecoveryOrderSimulationTest extends SimulationFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0,1,2,3,4,5,6,7})
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
     void a_bulk_email_that_waits_for_urgent_ones_keeps_its_senders_probe(int step) {
         SimulatedEmail other = newsletter.getFirst();
         other.sender = 1;
         newsletter.forEach(email -> email.isBulk = true);
-        var blocked = InjectedFault.outage(Stage.MAIL, "550 Sender blocked", InjectedFault.FOREVER).behaviour(new Random(1));
+        var blocked = InjectedFault.outage(Stage.MAIL, "550 Sender blocked", InjectedFault.FOREVER)
+                .behaviour(new Random(1));
         // Nothing wakes this party, so the probe is overdue when the other sender recovers.
         simulation.at(ofMinutes(1), () -> sleep(List.of(other), HeldEmails.partyOf("nobody", true)));
         List<Duration> accepted = new ArrayList<>();
@@ -109,7 +110,8 @@ class RecoveryOrderSimulationTest extends SimulationFixture {
 
         simulation.run(ofMinutes(13));
 
-        assertThat(other.tries).map(SimulatedEmail.Try::at)
+        assertThat(other.tries)
+                .map(SimulatedEmail.Try::at)
                 .anyMatch(at -> at.minus(accepted.getFirst()).abs().compareTo(ofSeconds(3)) < 0);
     }
 

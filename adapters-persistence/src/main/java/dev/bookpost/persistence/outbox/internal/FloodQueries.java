@@ -101,8 +101,8 @@ public record FloodQueries(
                 .filter(row -> row.value2() < lastOther.getOrDefault(row.value3(), 0L))
                 .map(row -> row.value1())
                 .collect(Collectors.toCollection(HashSet::new));
-        // The last other email decides unless it is a sibling, so a long group is not read again for each of its
-        // emails.
+        // The last other email decides unless it is a sibling.
+        // So a long group is not read again for each of its emails.
         for (Condition later : List.of(seq.in(lastOther.values()), isStopped.not())) {
             Set<UUID> superseded = followedBy(db, followed, dead, later.andNot(isSibling));
             followed.removeAll(superseded);

@@ -46,7 +46,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class StandaloneConsole {
 
-    private static final Logger log = LoggerFactory.getLogger(StandaloneConsole.class);
+    /** Log filters know this name. */
+    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.http.outbox.internal.StandaloneConsole");
+
     private static final Pattern LANGUAGE_COOKIE = Pattern.compile("(?:^|; ?)bookpost_console_language=(\\w+)");
     private static final Map<String, String> ASSETS = Map.of(
             "/assets/console.css", "text/css; charset=utf-8", "/assets/console.js", "text/javascript; charset=utf-8");

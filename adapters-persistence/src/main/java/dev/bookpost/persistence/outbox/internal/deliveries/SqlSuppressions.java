@@ -75,8 +75,8 @@ public abstract class SqlSuppressions implements SuppressionRepository {
     /** Takes an email that has just been saved. It suppresses an address that does not exist, and unblocks one that took the email. */
     public void updateAfter(Mail mail) {
         if (mail.progress().reason() == Reason.NO_SUCH_ADDRESS) {
-            // A mail server says that at RCPT, with a 5xx. A provider answers from its list, with an HTTP 4xx or an
-            // event.
+            // A mail server says that at RCPT, with a 5xx.
+            // A provider answers from its list, with an HTTP 4xx or an event.
             Attempt last = mail.log().getLast();
             boolean isRefusal = last.code() >= 500;
             add(mail.recipient(), mail.id(), mail.reference(), last.text(), isRefusal, !isRefusal);

@@ -96,21 +96,21 @@ public final class MysqlOutboxStore implements OperatorStore {
     }
 
     @Override
-    public UUID addCopies(Connection connection, List<EncodedEmail> copies) throws SQLException {
-        return write(connection, writes -> writes.addSiblings(copies));
+    public UUID addCopies(Connection connection, List<EncodedEmail> siblings) throws SQLException {
+        return write(connection, writes -> writes.addSiblings(siblings));
     }
 
     @Override
-    public UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
-        return write(connection, writes -> writes.keeping(subject).addSiblings(copies));
+    public UUID addWithSubject(Connection connection, List<EncodedEmail> siblings, String subject) throws SQLException {
+        return write(connection, writes -> writes.keeping(subject).addSiblings(siblings));
     }
 
     @Override
-    public AddedEmail addReturningCode(Connection connection, SiblingEmails copies, @Nullable UUID sharedId)
+    public AddedEmail addReturningCode(Connection connection, SiblingEmails siblings, @Nullable UUID sharedId)
             throws SQLException {
-        TrackingCode code = CallerWrites.newCode(copies.emails().getFirst());
-        UUID id =
-                write(connection, writes -> writes.keeping(copies.keptSubject()).addSiblings(code, copies.emails()));
+        TrackingCode code = CallerWrites.newCode(siblings.emails().getFirst());
+        UUID id = write(
+                connection, writes -> writes.keeping(siblings.keptSubject()).addSiblings(code, siblings.emails()));
         return id.equals(code.emailId())
                 ? AddedEmail.inserted(code, sharedId)
                 : new AddedEmail(id, codeOfOriginal(connection, id, sharedId != null));

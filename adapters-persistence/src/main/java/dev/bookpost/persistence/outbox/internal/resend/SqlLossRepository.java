@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
+import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -123,7 +125,11 @@ public abstract class SqlLossRepository implements LossRepository {
     /** A user who may not read the links has made no copies. An instance serves one query, so it asks once. */
     private boolean hasLinks() {
         if (hasLinks == null) {
-            hasLinks = Savepoints.ifPermitted(db, () -> db.fetchExists(tableOf(links.copyId())));
+            BooleanSupplier query = () -> db.fetchExists(tableOf(links.copyId()));
+            // JooqMailDesk.findDead also works outside a transaction, where PostgreSQL allows no savepoint.
+            hasLinks = db.connectionResult(Connection::getAutoCommit)
+                    ? query.getAsBoolean()
+                    : Savepoints.ifPermitted(db, query);
         }
         return hasLinks;
     }
