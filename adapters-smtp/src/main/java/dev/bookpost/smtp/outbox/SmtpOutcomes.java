@@ -14,7 +14,6 @@ import dev.bookpost.domain.outbox.internal.replies.RelayDenial;
 import dev.bookpost.domain.outbox.internal.replies.ReplyStatus;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Turns the end of an SMTP dialogue into a {@link SendOutcome}. It does no I/O. */
 @NullMarked
@@ -47,20 +46,6 @@ final class SmtpOutcomes {
     private static final Pattern NAMES_RECIPIENT = Pattern.compile("\\d{3}[ -][45]\\.(1\\.(?![78]\\b)|2\\.|4\\.)");
 
     private SmtpOutcomes() {}
-
-    /**
-     * Returns the outcome of one reply from an imaginary server, for simulations.
-     *
-     * @param line such as {@code 450 4.2.0 later}; null if the connection was closed or stayed silent
-     */
-    static SendOutcome of(
-            Stage stage, @Nullable String line, EmailAddress sender, EmailAddress recipient, boolean hasLogin) {
-        Relay relay = new Relay("mail.example", 25, Relay.Security.NONE, hasLogin ? "user" : null, "***");
-        Ending ending = line == null
-                ? new Ending(stage, 0, CLOSED, false)
-                : new Ending(stage, Integer.parseInt(line.substring(0, 3)), line, false);
-        return of(ending, relay, sender, recipient);
-    }
 
     static SendOutcome of(Ending ending, Relay relay, EmailAddress sender, EmailAddress recipient) {
         Stage stage = ending.stage();

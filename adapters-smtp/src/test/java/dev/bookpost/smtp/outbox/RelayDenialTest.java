@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.smtp.outbox.SmtpOutcomes.Ending;
 import dev.bookpost.smtp.outbox.SmtpOutcomes.Stage;
 import dev.bookpost.smtp.outbox.internal.bounces.BounceText;
 import java.util.List;
@@ -51,6 +52,8 @@ class RelayDenialTest {
     }
 
     private static Rejected outcome(Stage stage, String line) {
-        return (Rejected) SmtpOutcomes.of(stage, line, Wire.SENDER, ANN, false);
+        Relay relay = new Relay("mail.example", 25, Relay.Security.NONE, null, "***");
+        Ending ending = new Ending(stage, Integer.parseInt(line.substring(0, 3)), line, false);
+        return (Rejected) SmtpOutcomes.of(ending, relay, Wire.SENDER, ANN);
     }
 }

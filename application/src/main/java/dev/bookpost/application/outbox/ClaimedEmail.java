@@ -36,10 +36,6 @@ public final class ClaimedEmail {
     private volatile @Nullable SendReceipt receipt;
     private volatile WaitRepository.@Nullable Wait waitMark;
 
-    ClaimedEmail(Mail mail, Lease lease) {
-        this(mail, lease, 0, ProviderAssignments.none().of(mail), mail::readAt);
-    }
-
     ClaimedEmail(
             Mail mail,
             Lease lease,

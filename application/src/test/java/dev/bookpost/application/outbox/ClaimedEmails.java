@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
@@ -21,6 +22,7 @@ public final class ClaimedEmails {
         MailProgress progress = new MailProgress(MailState.SENDING, null, id, Duration.ZERO, 0, null, false);
         Mail mail = new Mail(
                 id, "test", id, "ann@mail.example", Locale.ENGLISH, "{}", time, null, false, time, progress, List.of());
-        return new ClaimedEmail(mail, Lease.begin(Duration.ofMinutes(1), System::nanoTime));
+        Lease lease = Lease.begin(Duration.ofMinutes(1), System::nanoTime);
+        return new ClaimedEmail(mail, lease, 0, ProviderAssignments.none().of(mail), mail::readAt);
     }
 }

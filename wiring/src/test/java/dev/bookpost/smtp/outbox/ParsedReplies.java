@@ -2,6 +2,8 @@ package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.smtp.outbox.SmtpOutcomes.Ending;
+import dev.bookpost.smtp.outbox.SmtpOutcomes.Stage;
 
 /** Gives the simulation the outcomes that the SMTP adapter would report for a server without a login. */
 public final class ParsedReplies {
@@ -9,7 +11,11 @@ public final class ParsedReplies {
 
     /** Takes a step of the dialogue, such as RCPT, and the server's line, or null if it closed the connection. */
     public static SendOutcome of(String step, String line, String sender, String recipient) {
-        return SmtpOutcomes.of(
-                SmtpOutcomes.Stage.valueOf(step), line, new EmailAddress(sender), new EmailAddress(recipient), false);
+        Relay relay = new Relay("mail.example", 25, Relay.Security.NONE, null, "***");
+        Stage stage = Stage.valueOf(step);
+        Ending ending = line == null
+                ? new Ending(stage, 0, SmtpOutcomes.CLOSED, false)
+                : new Ending(stage, Integer.parseInt(line.substring(0, 3)), line, false);
+        return SmtpOutcomes.of(ending, relay, new EmailAddress(sender), new EmailAddress(recipient));
     }
 }

@@ -4,7 +4,6 @@ import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
-import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,11 +17,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record DispatchTransactions(OutboxTransactions store, RecipientLimit limit, ContentKeeper keeper)
         implements OutboxTransactions {
-
-    /** Keeps no contents. */
-    public DispatchTransactions(OutboxTransactions store, RecipientLimit limit) {
-        this(store, limit, new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime));
-    }
 
     @Override
     public <R> R call(Function<OutboxRepository, R> work) {

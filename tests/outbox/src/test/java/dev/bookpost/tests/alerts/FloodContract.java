@@ -9,6 +9,7 @@ import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -17,6 +18,7 @@ import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.JdbcMailOutbox;
@@ -141,7 +143,10 @@ public abstract class FloodContract extends PageTextsContract {
 
         IntStream.range(0, 5).forEach(number -> commit(welcome(ANN).bulk()));
         commit(welcome(ANN));
-        OutboxTransactions limited = new DispatchTransactions(database.store, RecipientLimit.NONE.withMax(3));
+        OutboxTransactions limited = new DispatchTransactions(
+                database.store,
+                RecipientLimit.NONE.withMax(3),
+                new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime));
         ClaimEmailsUseCase claim =
                 new ClaimEmailsUseCase(limited, gateway, OutboxOptions.DEFAULT.rules(), new DispatchObserver() {});
 
@@ -198,7 +203,10 @@ public abstract class FloodContract extends PageTextsContract {
         commit(welcome(ANN));
         outbox.sendDue();
         List<UUID> loop = List.of(commit(welcome(ANN)), commit(welcome(ANN)));
-        OutboxTransactions limited = new DispatchTransactions(database.store, RecipientLimit.NONE.withMax(3));
+        OutboxTransactions limited = new DispatchTransactions(
+                database.store,
+                RecipientLimit.NONE.withMax(3),
+                new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime));
         limited.call(tx -> limited.screen(tx, tx.lockDue(20)));
         loop.forEach(id -> end(id, OutboxContract.ended(end, null), null));
 

@@ -10,12 +10,14 @@ import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.WrittenEmails;
 import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.outbox.internal.alerts.FloodAlert;
+import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.tests.store.StoreFixture;
 import java.time.Duration;
@@ -151,7 +153,8 @@ class RunawayLoopTest extends StoreFixture {
 
     private void sendDue(RecipientLimit limit, MailGateway role, FloodAlert alert) {
         new SendDueUseCase(
-                        new DispatchTransactions(database.store, limit),
+                        new DispatchTransactions(
+                                database.store, limit, new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime)),
                         role,
                         OutboxOptions.DEFAULT.rules(),
                         DispatcherSettings.DEFAULT,

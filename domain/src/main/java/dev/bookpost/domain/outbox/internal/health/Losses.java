@@ -135,11 +135,6 @@ public record Losses(
         return expired + dead.stream().mapToInt(Dead::emails).sum();
     }
 
-    /** Whether there is nothing at all to mention. */
-    public boolean isEmpty() {
-        return deadOrExpired() + discarded + resent == 0 && undelivered.isEmpty();
-    }
-
     public boolean isRoutine() {
         return severity == Severity.ROUTINE;
     }
