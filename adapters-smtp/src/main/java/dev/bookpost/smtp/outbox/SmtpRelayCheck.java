@@ -22,8 +22,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import org.simplejavamail.converter.EmailConverter;
@@ -58,10 +56,7 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
     /** Sends the test email in this language. */
     @Internal
     public Result run(EmailAddress recipient, SmtpProvider provider, Locale language) {
-        UUID id = UUID.randomUUID();
-        Mail mail = new Mail(
-                id, "relay-test", id, recipient.value(), language, "", Instant.EPOCH, null, false, Instant.EPOCH,
-                null, List.of());
+        Mail mail = TestEmail.unstored(UUID.randomUUID(), "relay-test", recipient.value(), language, "");
         try (SmtpMailGateway gateway =
                 new SmtpMailGateway(relay, sender, this::compose, deadline, options, provider,
                         new SmtpFeatures(false, false))) {

@@ -1,13 +1,13 @@
 package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.internal.providers.TestEmail;
 import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
 import dev.bookpost.domain.outbox.internal.runtime.IncompatibleLibraryError;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.MessageWriter;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.ServiceConfigurationError;
@@ -68,19 +68,6 @@ final class MailLibraryCheck {
     private static Mail stored(OutgoingEmail email) {
         String payload =
                 MessageComposer.write(email.validatedCopies().getFirst().content());
-        UUID id = new UUID(0, 0);
-        return new Mail(
-                id,
-                "sample",
-                id,
-                "to@example.com",
-                Locale.ENGLISH,
-                payload,
-                Instant.EPOCH,
-                null,
-                false,
-                Instant.EPOCH,
-                null,
-                List.of());
+        return TestEmail.unstored(new UUID(0, 0), "sample", "to@example.com", Locale.ENGLISH, payload);
     }
 }

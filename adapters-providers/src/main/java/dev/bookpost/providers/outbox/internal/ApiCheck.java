@@ -7,8 +7,6 @@ import dev.bookpost.domain.outbox.RelayCheck.Result;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.internal.providers.TestEmail;
-import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -22,20 +20,7 @@ final class ApiCheck {
         TestEmail text = TestEmail.in(language);
         String contents = """
                 {"message":{"subject":"%s","text":"%s\\r\\n"}}""".formatted(text.subject(), text.sentence());
-        UUID id = UUID.randomUUID();
-        Mail mail = new Mail(
-                id,
-                "relay-test",
-                id,
-                recipient.value(),
-                language,
-                contents,
-                Instant.EPOCH,
-                null,
-                false,
-                Instant.EPOCH,
-                null,
-                List.of());
+        Mail mail = TestEmail.unstored(UUID.randomUUID(), "relay-test", recipient.value(), language, contents);
         SendOutcome outcome = gateway.send(mail);
         return new Result(finding(outcome), outcome.reply());
     }
