@@ -135,35 +135,19 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
                 .limit(1)
                 .fetch()
                 .isNotEmpty();
-        List<DelayRule.Marked> marked = db.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.WAIT_CAUSE)
-                .from(EMAIL_OUTBOX)
-                .where(
-                        EMAIL_OUTBOX.WAIT_PARTY.isNotNull(),
-                        EMAIL_OUTBOX.WAITING_SINCE.between(from, to),
-                        JooqWaits.HAS_CURRENT_MARK)
-                .andNot(EMAIL_OUTBOX.DEAD)
-                .and(
-                        wasSending
-                                ? DSL.noCondition()
-                                : EMAIL_OUTBOX.DUE_AT.ge(from).or(EMAIL_OUTBOX.ATTEMPT_COUNT.gt(0)))
-                .orderBy(EMAIL_OUTBOX.WAIT_PARTY.desc())
-                .limit(MailDesk.MOST_COUNTED)
-                .fetch(Records.mapping(DelayRule.Marked::new));
-        return DelayRule.applyToSome(new JooqWaits(db), marked, () -> countOthersDue(from, to));
+        JooqWaits waits = new JooqWaits(db);
+        List<DelayRule.Marked> marked = waits.marked(
+                EMAIL_OUTBOX.WAITING_SINCE.between(from, to),
+                wasSending ? DSL.noCondition() : EMAIL_OUTBOX.DUE_AT.ge(from).or(EMAIL_OUTBOX.ATTEMPT_COUNT.gt(0)));
+        return DelayRule.applyToSome(waits, marked, () -> countOthersDue(from, to));
     }
 
     private int countOthersDue(Instant from, Instant to) {
-        Table<?> latest = DSL.select(EMAIL_OUTBOX.DUE_AT, EMAIL_OUTBOX.WAITING_SINCE, EMAIL_OUTBOX.ATTEMPT_COUNT)
-                .from(EMAIL_OUTBOX)
-                .where(ClaimQueries.IS_WAITING, EMAIL_OUTBOX.NEXT_ATTEMPT_AT.ge(from))
-                .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
-                .limit(MailDesk.MOST_COUNTED)
-                .asTable(EMAIL_OUTBOX);
-        return db.fetchCount(
-                latest,
-                EMAIL_OUTBOX.DUE_AT.between(from, to),
-                EMAIL_OUTBOX.ATTEMPT_COUNT.eq(0),
-                EMAIL_OUTBOX.WAITING_SINCE.isNull().or(EMAIL_OUTBOX.WAITING_SINCE.gt(to)));
+        return new JooqWaits(db)
+                .countUntried(
+                        EMAIL_OUTBOX.NEXT_ATTEMPT_AT.ge(from),
+                        EMAIL_OUTBOX.DUE_AT.between(from, to),
+                        EMAIL_OUTBOX.WAITING_SINCE.gt(to));
     }
 
     @Override

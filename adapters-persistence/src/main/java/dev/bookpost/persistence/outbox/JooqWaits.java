@@ -106,10 +106,16 @@ record JooqWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
 
     @Override
     public List<DelayRule.Marked> marked() {
+        return marked(EMAIL_OUTBOX.WAITING_SINCE.lt(LONG_AGO), DSL.noCondition());
+    }
+
+    /** Returns the live emails with a current mark from this period that also meet the other condition. */
+    List<DelayRule.Marked> marked(Condition period, Condition also) {
         return db.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.WAIT_CAUSE)
                 .from(EMAIL_OUTBOX)
-                .where(EMAIL_OUTBOX.WAIT_PARTY.isNotNull(), EMAIL_OUTBOX.WAITING_SINCE.lt(LONG_AGO), HAS_CURRENT_MARK)
+                .where(EMAIL_OUTBOX.WAIT_PARTY.isNotNull(), period, HAS_CURRENT_MARK)
                 .andNot(EMAIL_OUTBOX.DEAD)
+                .and(also)
                 .orderBy(EMAIL_OUTBOX.WAIT_PARTY.desc())
                 .limit(MailDesk.MOST_COUNTED)
                 .fetch(Records.mapping(DelayRule.Marked::new));
@@ -128,17 +134,23 @@ record JooqWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
 
     @Override
     public int countOthersDue() {
+        return countUntried(
+                DSL.noCondition(), EMAIL_OUTBOX.DUE_AT.lt(LONG_AGO), EMAIL_OUTBOX.WAITING_SINCE.ge(LONG_AGO));
+    }
+
+    /** Counts the due emails at the front of this part of the queue that have used no attempt, and have no mark or a recent one. */
+    int countUntried(Condition part, Condition isDue, Condition hasRecentMark) {
         Table<?> front = DSL.select(EMAIL_OUTBOX.DUE_AT, EMAIL_OUTBOX.WAITING_SINCE, EMAIL_OUTBOX.ATTEMPT_COUNT)
                 .from(EMAIL_OUTBOX)
-                .where(ClaimQueries.IS_WAITING)
+                .where(ClaimQueries.IS_WAITING, part)
                 .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
                 .limit(MailDesk.MOST_COUNTED)
                 .asTable(EMAIL_OUTBOX);
         return db.fetchCount(
                 front,
-                EMAIL_OUTBOX.DUE_AT.lt(LONG_AGO),
+                isDue,
                 EMAIL_OUTBOX.ATTEMPT_COUNT.eq(0),
-                EMAIL_OUTBOX.WAITING_SINCE.isNull().or(EMAIL_OUTBOX.WAITING_SINCE.ge(LONG_AGO)));
+                EMAIL_OUTBOX.WAITING_SINCE.isNull().or(hasRecentMark));
     }
 
     @Override

@@ -20,14 +20,12 @@ import dev.bookpost.domain.outbox.internal.health.Heartbeat;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -62,15 +60,16 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
 
     @Override
     public int countQueuedButExpiredAfter(Instant time) {
-        return new MysqlWaits(db)
-                .findExpired(EMAIL.EXPIRES_AT.gt(time), MailDesk.MOST_COUNTED)
-                .size();
+        return queuedButExpiredAfter(time).size();
+    }
+
+    private List<UUID> queuedButExpiredAfter(Instant time) {
+        return new MysqlWaits(db).findExpired(EMAIL.EXPIRES_AT.gt(time), MailDesk.MOST_COUNTED);
     }
 
     @Override
     public List<UUID> idsExpiredAfter(Instant time) {
-        List<UUID> ids =
-                new ArrayList<>(new MysqlWaits(db).findExpired(EMAIL.EXPIRES_AT.gt(time), MailDesk.MOST_COUNTED));
+        List<UUID> ids = new ArrayList<>(queuedButExpiredAfter(time));
         ids.addAll(finishedAfter(time, EMAIL.ID, EMAIL.STATE.eq(MailState.EXPIRED.name())));
         return ids;
     }
@@ -117,34 +116,17 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
         // While nothing was being sent, emails counted as delayed even before they were marked.
         boolean wasSending =
                 db.fetchExists(Lane.index(db), OverviewQuery.IS_SENT, EMAIL.NEXT_ATTEMPT_AT.between(from, time));
-        List<DelayRule.Marked> marked = db.select(EMAIL.ID, EMAIL.WAIT_CAUSE)
-                .from(Sql.forceIndex(db, EMAIL, "by_wait"))
-                .where(
-                        EMAIL.WAIT_PARTY.isNotNull(),
-                        EMAIL.WAITING_SINCE.between(from, to),
-                        EMAIL.WAITING_SINCE.ge(EMAIL.DUE_AT))
-                .and(EMAIL.LANE.notIn(Lane.DEAD.name(), Lane.FINISHED.name()))
-                .and(wasSending ? DSL.noCondition() : EMAIL.DUE_AT.ge(from).or(EMAIL.ATTEMPT_COUNT.gt(0)))
-                .orderBy(EMAIL.WAIT_PARTY.desc())
-                .limit(MailDesk.MOST_COUNTED)
-                .fetch(Records.mapping(DelayRule.Marked::new));
-        return DelayRule.applyToSome(new MysqlWaits(db), marked, () -> countOthersDue(from, to));
+        MysqlWaits waits = new MysqlWaits(db);
+        List<DelayRule.Marked> marked = waits.marked(
+                EMAIL.WAIT_PARTY.isNotNull().and(EMAIL.WAITING_SINCE.between(from, to)),
+                wasSending ? DSL.noCondition() : EMAIL.DUE_AT.ge(from).or(EMAIL.ATTEMPT_COUNT.gt(0)));
+        return DelayRule.applyToSome(waits, marked, () -> countOthersDue(from, to));
     }
 
     private int countOthersDue(Instant from, Instant to) {
-        Field<Boolean> isOther = DSL.field(DSL.and(
-                EMAIL.DUE_AT.between(from, to),
-                EMAIL.ATTEMPT_COUNT.eq(0),
-                EMAIL.WAITING_SINCE.isNull().or(EMAIL.WAITING_SINCE.gt(to))));
-        return Stream.of(Lane.URGENT, Lane.BULK)
-                .map(lane -> db.select(isOther)
-                        .from(Lane.index(db))
-                        .where(lane.hasEmail(), EMAIL.NEXT_ATTEMPT_AT.ge(from))
-                        .orderBy(EMAIL.NEXT_ATTEMPT_AT)
-                        .limit(MailDesk.MOST_COUNTED)
-                        .fetch(Record1::value1))
-                .mapToInt(latest -> Collections.frequency(latest, true))
-                .sum();
+        return new MysqlWaits(db)
+                .countUntried(
+                        EMAIL.NEXT_ATTEMPT_AT.ge(from), EMAIL.DUE_AT.between(from, to), EMAIL.WAITING_SINCE.gt(to));
     }
 
     @Override
@@ -221,7 +203,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
     public List<FailureStart> failureStarts() {
         return db.select(DSL.coalesce(EMAIL.FAILING_SINCE, EMAIL.WAITING_SINCE), EMAIL.WAIT_CAUSE)
                 .from(Sql.forceIndex(db, EMAIL, "by_wait"))
-                .where(EMAIL.WAIT_PARTY.isNotNull(), EMAIL.WAITING_SINCE.ge(EMAIL.DUE_AT))
+                .where(EMAIL.WAIT_PARTY.isNotNull(), MysqlWaits.HAS_CURRENT_MARK)
                 .and(EMAIL.LANE.notIn(Lane.DEAD.name(), Lane.FINISHED.name()))
                 .orderBy(EMAIL.WAIT_PARTY.desc())
                 .limit(MailDesk.MOST_COUNTED)

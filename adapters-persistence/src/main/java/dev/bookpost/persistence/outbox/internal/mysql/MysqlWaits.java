@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
     /** A requeue makes the email due anew, which outdates its mark. */
-    private static final Condition HAS_CURRENT_MARK = EMAIL.WAITING_SINCE.ge(EMAIL.DUE_AT);
+    static final Condition HAS_CURRENT_MARK = EMAIL.WAITING_SINCE.ge(EMAIL.DUE_AT);
 
     private static final Condition IS_AWAY =
             EMAIL.STATE.eq(MailState.PENDING.name()).andNot(Lane.IS_DUE);
@@ -140,10 +140,14 @@ record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
 
     @Override
     public List<DelayRule.Marked> marked() {
+        return marked(EMAIL.WAIT_PARTY.ge(Wait.NOT_HELD).and(EMAIL.WAITING_SINCE.lt(LONG_AGO)), DSL.noCondition());
+    }
+
+    /** Returns the live emails with a current mark in this range of the index that also meet the other condition. */
+    List<DelayRule.Marked> marked(Condition range, Condition also) {
         return db.select(EMAIL.ID, EMAIL.WAIT_CAUSE)
                 .from(index())
-                .where(EMAIL.WAIT_PARTY.ge(Wait.NOT_HELD), EMAIL.WAITING_SINCE.lt(LONG_AGO), HAS_CURRENT_MARK)
-                .and(EMAIL.LANE.notIn(Lane.DEAD.name(), Lane.FINISHED.name()))
+                .where(range, HAS_CURRENT_MARK, EMAIL.LANE.notIn(Lane.DEAD.name(), Lane.FINISHED.name()), also)
                 .orderBy(EMAIL.WAIT_PARTY.desc())
                 .limit(MailDesk.MOST_COUNTED)
                 .fetch(Records.mapping(DelayRule.Marked::new));
@@ -156,14 +160,17 @@ record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
 
     @Override
     public int countOthersDue() {
+        return countUntried(DSL.noCondition(), EMAIL.DUE_AT.lt(LONG_AGO), EMAIL.WAITING_SINCE.ge(LONG_AGO));
+    }
+
+    /** Counts the due emails at the front of this part of each lane that have used no attempt, and have no mark or a recent one. */
+    int countUntried(Condition part, Condition isDue, Condition hasRecentMark) {
         Field<Boolean> isOther = DSL.field(DSL.and(
-                EMAIL.DUE_AT.lt(LONG_AGO),
-                EMAIL.ATTEMPT_COUNT.eq(0),
-                EMAIL.WAITING_SINCE.isNull().or(EMAIL.WAITING_SINCE.ge(LONG_AGO))));
+                isDue, EMAIL.ATTEMPT_COUNT.eq(0), EMAIL.WAITING_SINCE.isNull().or(hasRecentMark)));
         return Stream.of(Lane.URGENT, Lane.BULK)
                 .map(lane -> db.select(isOther)
                         .from(Lane.index(db))
-                        .where(lane.hasEmail())
+                        .where(lane.hasEmail(), part)
                         .orderBy(EMAIL.NEXT_ATTEMPT_AT)
                         .limit(MailDesk.MOST_COUNTED)
                         .fetch(Record1::value1))

@@ -4,6 +4,7 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.BO
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DISPATCHER;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
+import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DeliveryFigures;
@@ -13,7 +14,6 @@ import dev.bookpost.domain.outbox.MailDesk.Minute;
 import dev.bookpost.domain.outbox.MailDesk.Overview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.persistence.outbox.internal.StoredJson;
 import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.records.DispatcherRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -171,13 +171,9 @@ record OverviewQuery(DSLContext db, Instant now) {
     }
 
     private @Nullable String usualReply(List<Dead> emails) {
-        return db
-                .select(EMAIL.LOG)
-                .from(Sql.byKey(db, EMAIL))
-                .where(EMAIL.ID.in(
-                        emails.stream().limit(REPLIES_PER_REASON).map(Dead::id).toList()))
-                .fetch(row -> StoredJson.readLog(row.value1()))
-                .stream()
+        List<UUID> ids = emails.stream().limit(REPLIES_PER_REASON).map(Dead::id).toList();
+        List<List<Attempt>> logs = new MysqlWaits(db).logsOf(ids);
+        return logs.stream()
                 .filter(log -> !log.isEmpty() && log.getLast().text() != null)
                 .collect(Collectors.groupingBy(log -> log.getLast().text(), Collectors.counting()))
                 .entrySet()
