@@ -1,9 +1,10 @@
 package dev.bookpost.db.schema.internal;
 
+import static dev.bookpost.db.schema.internal.FlywayConnections.call;
+import static dev.bookpost.db.schema.internal.FlywayConnections.proxy;
+
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -40,11 +41,6 @@ final class NestedConnection implements InvocationHandler {
         });
     }
 
-    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(
-                Proxy.newProxyInstance(NestedConnection.class.getClassLoader(), new Class<?>[] {type}, handler));
-    }
-
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
         switch (method.getName()) {
@@ -57,11 +53,7 @@ final class NestedConnection implements InvocationHandler {
             }
             case "rollback" -> connection.rollback(lastCommit);
             default -> {
-                try {
-                    return method.invoke(connection, arguments);
-                } catch (InvocationTargetException e) {
-                    throw e.getTargetException();
-                }
+                return call(connection, method, arguments);
             }
         }
         return null;

@@ -169,7 +169,7 @@ public final class MysqlOutboxStore implements OperatorStore {
 
     @Override
     public void erase(EmailAddress address) {
-        new Erasure(transactions::call, address).run();
+        new Erasure(transactions, address).run();
     }
 
     @Override
@@ -191,7 +191,7 @@ public final class MysqlOutboxStore implements OperatorStore {
 
     @Override
     public Optional<CaptureRepository> captures() {
-        return Optional.of(new JooqCaptures(transactions::call, CAPTURES));
+        return Optional.of(new JooqCaptures(transactions, CAPTURES));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
 import dev.bookpost.persistence.jdbc.internal.OwnConnections;
+import dev.bookpost.persistence.outbox.internal.KeyRanges;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.Configuration;
@@ -16,12 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the store's own transactions in READ COMMITTED, which takes no gap locks, and leaves the connection as it was. */
 @NullMarked
-record OwnTransactions(DataSource dataSource, Configuration configuration) {
+record OwnTransactions(DataSource dataSource, Configuration configuration) implements KeyRanges.Transactions {
 
     private static final int MAX_ATTEMPTS = 5;
 
     /** Commits when the work returns and rolls back when it throws. After a deadlock the work runs again. */
-    <R extends @Nullable Object> R call(Function<DSLContext, R> work) {
+    @Override
+    public <R extends @Nullable Object> R call(Function<DSLContext, R> work) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return OwnConnections.call(dataSource, connection -> {
@@ -41,13 +42,6 @@ record OwnTransactions(DataSource dataSource, Configuration configuration) {
                 }
             }
         }
-    }
-
-    void run(Consumer<DSLContext> work) {
-        call(db -> {
-            work.accept(db);
-            return true;
-        });
     }
 
     /** Returns a context that leaves the connection's transaction to its owner. */

@@ -18,6 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.util.Assert;
 
 /**
  * Turns a message's {@code X-Bookpost-*} headers into the options of its email.
@@ -54,7 +55,7 @@ record OptionHeaders(@Nullable Duration defaultExpiry, InstantSource clock) {
         Set<String> seen = new HashSet<>();
         for (Header option : options) {
             try {
-                require(seen.add(nameOf(option)), "it can be set only once");
+                Assert.isTrue(seen.add(nameOf(option)), "it can be set only once");
                 String value = MimeUtility.decodeText(MimeUtility.unfold(option.getValue()));
                 apply(nameOf(option).substring(PREFIX.length()), value.strip(), email);
             } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
@@ -98,7 +99,7 @@ record OptionHeaders(@Nullable Duration defaultExpiry, InstantSource clock) {
     }
 
     private static void ifTrue(String value, Runnable option) {
-        require(value.matches("(?i)true|false"), "it must be true or false");
+        Assert.isTrue(value.matches("(?i)true|false"), "it must be true or false");
         if (Boolean.parseBoolean(value)) {
             option.run();
         }
@@ -107,15 +108,9 @@ record OptionHeaders(@Nullable Duration defaultExpiry, InstantSource clock) {
     /** Spring would read a bare number as milliseconds. */
     private static Duration duration(String value) {
         Duration duration = DurationStyle.detectAndParse(value);
-        require(
+        Assert.isTrue(
                 duration.toSeconds() >= 1 && !Character.isDigit(value.charAt(value.length() - 1)),
                 "it must be at least one second and have a unit, as in 5m or PT5M");
         return duration;
-    }
-
-    private static void require(boolean condition, String message) {
-        if (!condition) {
-            throw new IllegalArgumentException(message);
-        }
     }
 }
