@@ -18,11 +18,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class JooqLossRepository extends SqlLossRepository {
 
-    private final DSLContext db;
-
     JooqLossRepository(DSLContext db) {
         super(db, JooqResendRepository.TABLES);
-        this.db = db;
     }
 
     @Override

@@ -99,11 +99,8 @@ final class JooqResendRepository extends SqlResendRepository {
             EMAIL_SUPPRESSION.RECIPIENT,
             NOW);
 
-    private final DSLContext db;
-
     JooqResendRepository(DSLContext db) {
         super(db, TABLES);
-        this.db = db;
     }
 
     private static Field<String> asString(Field<JSONB> json, String alias) {

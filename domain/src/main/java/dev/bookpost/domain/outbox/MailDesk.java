@@ -293,6 +293,6 @@ public interface MailDesk {
      */
     @Internal
     default InternalDesk internal() {
-        return new StandInDesk(this);
+        return new StandInDesk();
     }
 }

@@ -268,7 +268,8 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * @param dryRun whether only to count them
      */
     public BulkResult discardQueued(EmailFilter filter, boolean dryRun) {
-        return own().discardUnconfirmed(filter, dryRun);
+        return own().wakingUp(own().operate(
+                        operations -> operations.queued(filter.query(), null).discardUnconfirmed(dryRun)));
     }
 
     /** Returns the methods that change this outbox, for a user whose name the console's action log should show. */

@@ -124,11 +124,6 @@ public final class OutboxActions {
                 operate(operations -> operations.queued(filter.query(), null).discard(count)));
     }
 
-    BulkResult discardUnconfirmed(EmailFilter filter, boolean dryRun) {
-        return wakingUp(
-                operate(operations -> operations.queued(filter.query(), null).discardUnconfirmed(dryRun)));
-    }
-
     /** Stops sending, as {@link JdbcMailOutbox#pause} does. */
     public void pause() {
         setPaused(true);

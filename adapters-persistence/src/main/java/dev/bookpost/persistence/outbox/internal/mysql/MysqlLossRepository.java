@@ -18,11 +18,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class MysqlLossRepository extends SqlLossRepository {
 
-    private final DSLContext db;
-
     MysqlLossRepository(DSLContext db) {
         super(db, MysqlResendRepository.TABLES);
-        this.db = db;
     }
 
     @Override

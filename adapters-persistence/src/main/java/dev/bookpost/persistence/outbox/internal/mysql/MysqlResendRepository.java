@@ -88,11 +88,8 @@ final class MysqlResendRepository extends SqlResendRepository {
     /** The envelope is always in the email's own row. Quotes inside strings are escaped, so this matches only a key. */
     private static final String SENSITIVE = "\"sensitive\":true";
 
-    private final DSLContext db;
-
     MysqlResendRepository(DSLContext db) {
         super(db, TABLES);
-        this.db = db;
     }
 
     @Override

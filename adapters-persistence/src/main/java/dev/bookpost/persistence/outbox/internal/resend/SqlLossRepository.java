@@ -40,7 +40,7 @@ public abstract class SqlLossRepository implements LossRepository {
     private static final int WINDOW_ROWS = 5_000;
     private static final int IDS_PER_STATEMENT = 1_000;
 
-    private final DSLContext db;
+    protected final DSLContext db;
     private final ResendTables tables;
     private final ResendTables.Emails emails;
     private final ResendTables.Links links;

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public abstract class SqlResendRepository implements ResendRepository {
 
-    private final DSLContext db;
+    protected final DSLContext db;
     private final ResendTables tables;
     private final ResendTables.Emails emails;
     private final ResendTables.Kept kept;

@@ -39,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -358,13 +359,8 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return transactions.manage(desk -> {
             Instant now = desk.now();
             List<DeadMail> dead = desk.findDead(filter, 0, MailDesk.MOST_COUNTED);
-            return new Preview(
-                    now,
-                    dead,
-                    dead.stream()
-                            .limit(MOST_SHOWN)
-                            .flatMap(mail -> desk.find(mail.id()).stream())
-                            .toList());
+            Stream<TrackedMail> first = dead.stream().limit(MOST_SHOWN).flatMap(mail -> desk.find(mail.id()).stream());
+            return new Preview(now, dead, first.toList());
         });
     }
 

@@ -1,6 +1,5 @@
 package dev.bookpost.domain.outbox.internal.desk;
 
-import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
@@ -16,7 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Answers for someone else's store, which has only the released methods of {@link MailDesk}. It knows of no losses or copies. */
-public record StandInDesk(MailDesk desk) implements InternalDesk, SuppressionRepository, LossRepository {
+public record StandInDesk() implements InternalDesk, SuppressionRepository, LossRepository {
 
     @Override
     public List<UUID> withEndedLease() {
@@ -54,9 +53,7 @@ public record StandInDesk(MailDesk desk) implements InternalDesk, SuppressionRep
     }
 
     @Override
-    public void lift(List<String> addresses) {
-        addresses.forEach(address -> desk.liftSuppression(new EmailAddress(address)));
-    }
+    public void lift(List<String> addresses) {} // none is unblockable
 
     @Override
     public int liftRefusals(Collection<UUID> emailIds) {
