@@ -21,9 +21,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum MigrationFolder {
-    POSTGRESQL("db/outbox", 18),
-    MYSQL("db/mysql/outbox", 11),
-    H2("db/h2/outbox", 11);
+    POSTGRESQL("db/outbox", 19),
+    MYSQL("db/mysql/outbox", 12),
+    H2("db/h2/outbox", 12);
 
     /** The types of the rows that record how the history itself was created. */
     private static final Set<String> MARKERS = Set.of("BASELINE", "TABLE");
