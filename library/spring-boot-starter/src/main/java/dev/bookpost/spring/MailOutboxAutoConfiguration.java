@@ -208,8 +208,11 @@ public class MailOutboxAutoConfiguration {
         return () -> {
             beans.getBeanProvider(MailServerSource.class).getIfAvailable(); // several of them stop the start
             outbox.forEach(each -> OutboxProperties.of(environment).requireCaptureIn(each.captureMode()));
-            new SenderReport(beans, senders)
-                    .log(outbox.stream().anyMatch(each -> each.captureMode() != CaptureMode.OFF));
+            boolean captures = outbox.stream().anyMatch(each -> each.captureMode() != CaptureMode.OFF);
+            if (captures) {
+                senders.captureSpies();
+            }
+            new SenderReport(beans, senders).log(captures);
         };
     }
 

@@ -46,6 +46,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
 
     private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.MailSenders");
     private static final String NAME_PROPERTY = "bookpost.outbox.mail-sender-bean";
+    private static final String RECORDER = "dev.bookpost.testkit.RecordingGateway";
     private static final String CHOOSE_ONE = "Set " + NAME_PROPERTY
             + " to the name of the one that the outbox should use. The others keep sending directly.";
 
@@ -53,6 +54,8 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
     private final boolean replacesSender;
     private final @Nullable String chosenName;
     private final Map<String, OutboxMailSender> wrapped = new ConcurrentHashMap<>();
+    private final Map<String, OutboxMailSender> spied = new ConcurrentHashMap<>();
+    private final boolean capturesByProperty;
     private final OptionHeaders options;
     private final Class<?> outboxType;
 
@@ -69,6 +72,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
         outboxType = outboxBean.type();
         replacesSender = properties.mailSender();
         chosenName = properties.mailSenderBean();
+        capturesByProperty = properties.capturesAll() || properties.allowedRecipients() != null;
         options = OptionHeaders.of(properties.expireAfter(), clock);
     }
 
@@ -83,6 +87,12 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
         if (!(bean instanceof JavaMailSender sender) || !isToReplace(name, sender)) {
             return bean;
         }
+        if (isLeftAlone(sender)) {
+            if (capturesByProperty || hasRecorder()) {
+                captureIfSpy(name, sender);
+            }
+            return bean;
+        }
         OutboxMailSender queueing = new OutboxMailSender(sender, options, outbox);
         if (wrapped.put(name, queueing) == null) {
             warnAboutOtherMethods(sender, name);
@@ -91,14 +101,44 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
     }
 
     private boolean isToReplace(String name, JavaMailSender sender) {
-        if (!replacesSender || !beans.containsBean(name) || name.startsWith("scopedTarget.") || isLeftAlone(sender)) {
+        if (!replacesSender || !beans.containsBean(name) || name.startsWith("scopedTarget.")) {
             return false;
         }
         return chosenName == null ? isStandard(sender) || !delegatesToWrapped(name) : chosenName.equals(name);
     }
 
+    private boolean hasRecorder() {
+        ClassLoader loader = beans.getBeanClassLoader();
+        return ClassUtils.isPresent(RECORDER, loader)
+                && beans.getBeanNamesForType(ClassUtils.resolveClassName(RECORDER, loader), false, false).length > 0;
+    }
+
+    /** Call it if the outbox captures emails. A customizer can turn that on after the senders were created. */
+    public void captureSpies() {
+        senders().forEach((name, sender) -> {
+            if (isToReplace(name, sender) && !spied.containsKey(name)) {
+                captureIfSpy(name, sender);
+            }
+        });
+    }
+
+    private void captureIfSpy(String name, JavaMailSender sender) {
+        if (!Mocks.isSpy(sender)) {
+            return;
+        }
+        if (!(sender instanceof JavaMailSenderImpl spy) || !isStandard(Mocks.spiedClass(spy))) {
+            throw new OutboxSetupException(
+                    "The mail sender '" + name + "' is a spy with its own sending code, so it would send emails"
+                            + " directly, although this test captures or records them.",
+                    "Use a mock instead of the spy, or remove the spy and check the captured or recorded emails.");
+        }
+        OutboxMailSender queueing = new OutboxMailSender(SpyTransport.copyOf(spy), options, outbox);
+        SpyTransport.install(spy, queueing);
+        spied.put(name, queueing);
+    }
+
     private static void warnAboutOtherMethods(JavaMailSender sender, String name) {
-        ownSendingMethods(sender)
+        ownSendingMethods(sender.getClass())
                 .filter(method -> Modifier.isPublic(method.getModifiers()) && !OutboxMailSender.isSend(method))
                 .forEach(method -> log.warn(
                         "The method {} of the mail sender '{}' is not part of JavaMailSender, so it bypasses the outbox",
@@ -112,30 +152,21 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
 
     /** Users' tests replace the sender with a Mockito mock or spy, and verify the calls that it gets. A spy that would not be replaced anyway still gives the outbox its mail server. */
     private boolean isLeftAlone(Object sender) {
-        return (replacesSender && isKnownToMockito(sender))
+        return (replacesSender && Mocks.isMockOrSpy(sender))
                 || sender.getClass().getName().contains("$MockitoMock$")
                 || (sender instanceof JavaMailSenderImpl standard && Objects.isNull(standard.getSession()));
     }
 
-    /** A spy has the class and the settings of the real sender, so only Mockito can tell. */
-    private static boolean isKnownToMockito(Object sender) {
-        try {
-            Class<?> mockito =
-                    Class.forName("org.mockito.Mockito", true, sender.getClass().getClassLoader());
-            Method details = mockito.getMethod("mockingDetails", Object.class);
-            return Boolean.TRUE.equals(
-                    details.getReturnType().getMethod("isMock").invoke(details.invoke(null, sender)));
-        } catch (ReflectiveOperationException | LinkageError notInATest) {
-            return false;
-        }
+    private static boolean isStandard(JavaMailSender sender) {
+        return isStandard(sender.getClass());
     }
 
-    private static boolean isStandard(JavaMailSender sender) {
-        return sender instanceof JavaMailSenderImpl
+    private static boolean isStandard(Class<?> sender) {
+        return JavaMailSenderImpl.class.isAssignableFrom(sender)
                 && ownSendingMethods(sender).findAny().isEmpty();
     }
 
-    private static Stream<Method> ownSendingMethods(JavaMailSender sender) {
+    private static Stream<Method> ownSendingMethods(Class<?> sender) {
         return Stream.<Class<?>>iterate(
                         ClassUtils.getUserClass(sender),
                         type -> type != null && type != JavaMailSenderImpl.class,
@@ -152,7 +183,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
      * @throws OutboxSetupException if it is not clear which sender that is, or its settings cannot be read
      */
     public Optional<JavaMailSenderImpl> choose(@Nullable String configuredHost) {
-        return chooseName(configuredHost).map(this::readable);
+        return chooseName(configuredHost).map(this::readable).or(() -> spied.values().stream().findAny().map(queueing -> (JavaMailSenderImpl) queueing.original()));
     }
 
     private Optional<String> chooseName(@Nullable String configuredHost) {
@@ -215,6 +246,11 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
         return wrapped.containsKey(name);
     }
 
+    /** Whether this bean is a spy whose real calls enqueue. */
+    boolean isCapturedSpy(String name) {
+        return spied.containsKey(name);
+    }
+
     /** Call it when the outbox uses the chosen sender's settings. */
     void freezeSettings() {
         wrapped.values().forEach(OutboxMailSender::freezeSettings);
@@ -229,7 +265,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
     }
 
     boolean delegatesToWrapped(String name) {
-        return Stream.of(beans.getDependenciesForBean(name)).anyMatch(wrapped::containsKey);
+        return Stream.of(beans.getDependenciesForBean(name)).anyMatch(other -> isWrapped(other) || isCapturedSpy(other));
     }
 
     private JavaMailSenderImpl readable(String name) {
@@ -245,7 +281,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
             throw unreadable(
                     name,
                     "has its own method "
-                            + ownSendingMethods(sender).toList().getFirst().getName());
+                            + ownSendingMethods(sender.getClass()).toList().getFirst().getName());
         }
         return standard;
     }
@@ -264,6 +300,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
         if (replacesSender) {
             chooseName(null);
             wrapped.forEach(this::finish);
+            spied.forEach(this::finish);
         }
     }
 

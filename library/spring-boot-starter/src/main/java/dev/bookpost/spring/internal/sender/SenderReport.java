@@ -21,7 +21,7 @@ public record SenderReport(ConfigurableListableBeanFactory beans, MailSenders se
         for (String name : beans.getBeanNamesForType(MailSender.class)) {
             if (senders.isWrapped(name) || senders.delegatesToWrapped(name)) {
                 describe(name);
-            } else if (!name.startsWith("scopedTarget.")) {
+            } else if (!name.startsWith("scopedTarget.") && !senders.isCapturedSpy(name)) {
                 direct.add(name);
             }
         }
