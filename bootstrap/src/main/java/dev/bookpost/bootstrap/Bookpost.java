@@ -18,6 +18,7 @@ import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.internal.runtime.BackgroundRead;
 import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.HttpSettings;
@@ -44,6 +45,8 @@ import java.util.function.Supplier;
 
 /** The whole program, put together. */
 public final class Bookpost implements AutoCloseable {
+
+    private static final Duration HEALTH_WAIT = Duration.ofMillis(500);
 
     private final Running running = new Running();
     private HttpServer http;
@@ -110,11 +113,15 @@ public final class Bookpost implements AutoCloseable {
         // Cached, because anybody can call the health check.
         LoadingCache<Database, Boolean> writable =
                 Caffeine.newBuilder().expireAfterWrite(Duration.ofSeconds(2)).build(Database::isWritable);
+        // A liveness probe that waited for the database would restart the process.
+        BackgroundRead<Boolean> stalled = new BackgroundRead<>(outbox::isStalled, HEALTH_WAIT);
+        BackgroundRead<Integer> delayed =
+                new BackgroundRead<>(() -> outbox.delayed().map(DelayedEmails::count).orElse(0), HEALTH_WAIT);
         Monitoring monitoring = new Monitoring(
                 () -> outbox.stats().isPresent() && writable.get(database), registry,
-                new DispatcherHealth(outbox::isStuck, outbox::isStalled, outbox::hasUnwrittenResults,
+                new DispatcherHealth(outbox::isStuck, () -> stalled.get().value().orElse(false), outbox::hasUnwrittenResults,
                         settings.roles.contains(ProcessRole.HTTP), wiring.captureMode(),
-                        () -> outbox.delayed().map(DelayedEmails::count).orElse(0)));
+                        () -> delayed.get().value().orElse(0)));
         List<HttpExtension> routes = new ArrayList<>(List.of(webhooks, new LegacyServerSettings(
                 settings.legacy.corsOrigins, settings.legacy.httpMaxRequests, settings.legacy.httpMaxConnections)));
         Optional<AlertChannelCheck> alerts =

@@ -1,10 +1,17 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.spring.internal.actuator.HealthCheck;
 import dev.bookpost.spring.internal.actuator.HealthReport;
 import dev.bookpost.spring.internal.config.Switch;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -34,27 +41,59 @@ final class OutboxHealth {
         }
     }
 
+    /**
+     * Obeys Boot's switches, with one exception. Boot refuses to start if a health group names a missing indicator, so the switch for
+     * all indicators leaves ours on while a group names it.
+     */
+    static final class IsEnabled implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            Environment environment = context.getEnvironment();
+            return Switch.read(environment, "management.health.mail-outbox.enabled")
+                    .orElseGet(() -> Switch.read(environment, "management.health.defaults.enabled").orElse(true)
+                            || isInGroup(environment));
+        }
+
+        private static boolean isInGroup(Environment environment) {
+            return Binder.get(environment)
+                    .bind("management.endpoint.health.group", Bindable.mapOf(String.class, Group.class))
+                    .orElseGet(Map::of).values().stream()
+                    .flatMap(group -> Stream.concat(group.include().stream(), group.exclude().stream()))
+                    .anyMatch(name -> name.strip().equals("mailOutbox"));
+        }
+    }
+
+    /** The members of a health group. */
+    record Group(@DefaultValue List<String> include, @DefaultValue List<String> exclude) {}
+
     private OutboxHealth() {}
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(org.springframework.boot.actuate.health.HealthIndicator.class)
     static class Boot3 {
+        private final HealthCheck check;
+
+        Boot3(ApplicationContext context) {
+            check = new HealthCheck(context);
+        }
+
 
         @Bean
         @Fallback
         @ConditionalOnMissingBean(name = {"mailHealthIndicator", "mailHealthContributor"})
         @Conditional(ReplacesMailIndicator.class)
-        org.springframework.boot.actuate.health.HealthIndicator mailHealthIndicator(ApplicationContext context) {
+        org.springframework.boot.actuate.health.HealthIndicator mailHealthIndicator() {
             return () -> org.springframework.boot.actuate.health.Health.up()
-                    .withDetails(HealthReport.of(context).details())
+                    .withDetails(check.run().details())
                     .build();
         }
 
         @Bean
         @ConditionalOnMissingBean(name = "mailOutboxHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator mailOutboxHealthIndicator(ApplicationContext context) {
+        @Conditional(IsEnabled.class)
+        org.springframework.boot.actuate.health.HealthIndicator mailOutboxHealthIndicator() {
             return () -> {
-                HealthReport health = HealthReport.of(context);
+                HealthReport health = check.run();
                 return org.springframework.boot.actuate.health.Health.status(health.status())
                         .withDetails(health.details())
                         .build();
@@ -65,23 +104,29 @@ final class OutboxHealth {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(org.springframework.boot.health.contributor.HealthIndicator.class)
     static class Boot4 {
+        private final HealthCheck check;
+
+        Boot4(ApplicationContext context) {
+            check = new HealthCheck(context);
+        }
+
 
         @Bean
         @Fallback
         @ConditionalOnMissingBean(name = {"mailHealthIndicator", "mailHealthContributor"})
         @Conditional(ReplacesMailIndicator.class)
-        org.springframework.boot.health.contributor.HealthIndicator mailHealthIndicator(ApplicationContext context) {
+        org.springframework.boot.health.contributor.HealthIndicator mailHealthIndicator() {
             return () -> org.springframework.boot.health.contributor.Health.up()
-                    .withDetails(HealthReport.of(context).details())
+                    .withDetails(check.run().details())
                     .build();
         }
 
         @Bean
         @ConditionalOnMissingBean(name = "mailOutboxHealthIndicator")
-        org.springframework.boot.health.contributor.HealthIndicator mailOutboxHealthIndicator(
-                ApplicationContext context) {
+        @Conditional(IsEnabled.class)
+        org.springframework.boot.health.contributor.HealthIndicator mailOutboxHealthIndicator() {
             return () -> {
-                HealthReport health = HealthReport.of(context);
+                HealthReport health = check.run();
                 return org.springframework.boot.health.contributor.Health.status(health.status())
                         .withDetails(health.details())
                         .build();

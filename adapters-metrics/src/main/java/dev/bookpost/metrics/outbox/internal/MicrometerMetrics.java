@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.internal.replies.Captures;
+import dev.bookpost.domain.outbox.internal.runtime.BackgroundRead;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,9 +20,9 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -31,8 +32,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class MicrometerMetrics implements DispatchObserver {
 
+    /** For all gauges together, because they share a scrape with the application's own metrics. */
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+
     private final MeterRegistry registry;
-    private final OutboxRuntime runtime;
+    private final BackgroundRead<GaugeValues> values;
     private final InstantSource clock;
     private final AtomicLong lastPoll = new AtomicLong();
     private final Timer commitToSent;
@@ -44,8 +48,8 @@ public final class MicrometerMetrics implements DispatchObserver {
     public MicrometerMetrics(
             MeterRegistry registry, OutboxRuntime runtime, BounceRepository bounces, InstantSource clock) {
         this.registry = registry;
-        this.runtime = runtime;
         this.clock = clock;
+        values = new BackgroundRead<>(() -> GaugeValues.read(runtime, bounces), LONGEST_WAIT);
         commitToSent = Timer.builder("bookpost.mail.commit.to.sent")
                 .publishPercentileHistogram()
                 .minimumExpectedValue(Duration.ofMillis(1))
@@ -58,7 +62,7 @@ public final class MicrometerMetrics implements DispatchObserver {
                         "bookpost.last.poll.timestamp.seconds",
                         () -> Math.max(lastPoll.get(), runtime.lastIdlePoll().getEpochSecond()))
                 .register(registry);
-        Gauge.builder("bookpost.dispatcher.stalled", () -> runtime.isStalled() ? 1 : 0)
+        Gauge.builder("bookpost.dispatcher.stalled", () -> read().filter(GaugeValues::isStalled).isPresent() ? 1 : 0)
                 .register(registry);
         addGauge("bookpost.outbox.mails", Tags.of("state", "pending"), MailDesk.Stats::pending);
         addGauge("bookpost.outbox.mails", Tags.of("state", "due"), MailDesk.Stats::due);
@@ -68,15 +72,15 @@ public final class MicrometerMetrics implements DispatchObserver {
         addGauge("bookpost.outbox.oldest.due.seconds", Tags.empty(), MailDesk.Stats::oldestDueSeconds);
         Gauge.builder(
                         "bookpost.outbox.delayed",
-                        () -> runtime.delayed().map(now -> (double) now.count()).orElse(Double.NaN))
+                        () -> read().flatMap(GaugeValues::delayed).map(now -> (double) now.count()).orElse(Double.NaN))
                 .register(registry);
         addGauge("bookpost.outbox.paused", Tags.empty(), now -> now.paused() ? 1 : 0);
         addGauge("bookpost.relay.up", Tags.empty(), now -> now.relay().state().isUp() ? 1 : 0);
         addGauge("bookpost.relay.throttled", Tags.empty(), now -> now.relay().state() == RelayState.THROTTLED ? 1 : 0);
         addProviderGauges("primary", false);
         addProviderGauges("fallback", true);
-        for (BounceType type : List.of(BounceType.HARD, BounceType.SOFT, BounceType.COMPLAINT)) {
-            addGauge("bookpost.bounces", Tags.of("type", type.label()), now -> bounces.count(type));
+        for (BounceType type : GaugeValues.BOUNCE_TYPES) {
+            Gauge.builder("bookpost.bounces", () -> read().map(now -> now.bounces().get(type)).map(Integer::doubleValue).orElse(Double.NaN)).tags("type", type.label()).register(registry);
         }
     }
 
@@ -89,7 +93,7 @@ public final class MicrometerMetrics implements DispatchObserver {
                 ProviderStatus::active);
         gauges.forEach((name, holds) -> Gauge.builder(
                         name,
-                        () -> runtime.providers().stream()
+                        () -> read().stream().flatMap(now -> now.providers().stream())
                                 .filter(status -> status.fallback() == isFallback)
                                 .mapToDouble(status -> holds.test(status) ? 1 : 0)
                                 .findFirst()
@@ -100,9 +104,13 @@ public final class MicrometerMetrics implements DispatchObserver {
 
     /** The value is NaN while the store cannot be read. */
     private void addGauge(String name, Tags tags, ToDoubleFunction<MailDesk.Stats> value) {
-        Gauge.builder(name, () -> runtime.stats().map(value::applyAsDouble).orElse(Double.NaN))
+        Gauge.builder(name, () -> read().map(GaugeValues::stats).map(value::applyAsDouble).orElse(Double.NaN))
                 .tags(tags)
                 .register(registry);
+    }
+
+    private Optional<GaugeValues> read() {
+        return values.get().value();
     }
 
     @Override

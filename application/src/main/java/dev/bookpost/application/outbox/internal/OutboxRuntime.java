@@ -52,7 +52,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All of its threads are daemon threads. The thread {@code outbox} claims and settles, {@code outbox-sender-N}
  * sends, and {@code housekeeping-timer} starts periodic tasks. Other threads exist only while they are needed:
- * {@code housekeeping} runs one such task, {@code outbox-settler} writes results at full speed, and
+ * {@code housekeeping} runs one such task, {@code outbox-settler} writes results at full speed,
+ * {@code outbox-monitoring} reads for gauges and health checks, and
  * {@code relay-watchdog} enforces SMTP deadlines. Shutdown uses {@code outbox-drain} and {@code outbox-alerts}. The
  * library adds {@code outbox-startup} to load classes and {@code outbox-listeners} to call listeners, and the starter
  * adds {@code bookpost-spare-borrower} to wait for a connection.

@@ -95,7 +95,7 @@ abstract class WaitContract extends StoreFixture {
                         List.of(
                                 new DelayedEmails.Cause("SENDER", "550 <b>SENDER for ..."),
                                 new DelayedEmails.Cause("QUOTA", "550 <b>QUOTA for ..."))));
-        assertThat(registry.get("bookpost.outbox.delayed").gauge().value()).isEqualTo(3);
+        Eventually.until(() -> registry.get("bookpost.outbox.delayed").gauge().value() == 3);
         assertThat(new ConsoleClient(() -> OutboxConsole.builder(outbox)).page("/"))
                 .contains("3 emails have been waiting", "550 &lt;b&gt;SENDER", "Retry now")
                 .doesNotContain("Sending normally");

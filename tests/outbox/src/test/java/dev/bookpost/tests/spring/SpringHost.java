@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -17,9 +18,13 @@ import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.autoconfigure.mail.MailHealthContributorAutoConfiguration;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.mail.MailSenderAutoConfiguration;
 import org.springframework.boot.autoconfigure.mail.MailSenderValidatorAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mail.SimpleMailMessage;
@@ -86,6 +91,14 @@ public abstract class SpringHost extends HostApplication {
         });
         context = closeLater(application.run(
                 Stream.of(properties).map(property -> "--" + property).toArray(String[]::new)));
+    }
+
+    /** Returns the outbox's health once its read has ended, which a slow machine may not manage within one check. */
+    static Health awaitHealth(ApplicationContext application) {
+        HealthIndicator indicator = application.getBean("mailOutboxHealthIndicator", HealthIndicator.class);
+        AtomicReference<Health> health = new AtomicReference<>();
+        Eventually.until(() -> !health.updateAndGet(earlier -> indicator.health()).getStatus().equals(Status.UNKNOWN));
+        return health.get();
     }
 
     protected static SimpleMailMessage message(String... recipients) {

@@ -10,7 +10,6 @@ import jakarta.mail.internet.MimeMessage;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.mail.MailParseException;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.MimeMailMessage;
@@ -127,8 +126,7 @@ class SpringOptionsTest extends SpringHost {
         passTenMinutes();
         db.execute("update bookpost.email_outbox set waiting_since = waiting_since - interval '10 min'");
 
-        var health = context.getBean("mailOutboxHealthIndicator", HealthIndicator.class)
-                .health();
+        var health = awaitHealth(context);
 
         assertThat(health.getStatus().getCode()).isEqualTo("UP");
         assertThat(health.getDetails()).containsEntry("delayed", 1);

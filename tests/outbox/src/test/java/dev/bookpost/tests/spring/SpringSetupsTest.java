@@ -209,8 +209,9 @@ class SpringSetupsTest {
                                 .isFalse();
                         assertThat(context.getBean(JdbcMailOutbox.class).stats().due())
                                 .isOne();
+                        SpringHost.awaitHealth(context);
                         HealthEndpoint endpoint = context.getBean(HealthEndpoint.class);
-                        assertThat(endpoint.health().getStatus().getCode()).isEqualTo(health);
+                        Eventually.until(() -> endpoint.health().getStatus().getCode().equals(health));
                         assertThat(endpoint.healthForPath("email").getStatus()).isEqualTo(Status.UP);
                     });
 

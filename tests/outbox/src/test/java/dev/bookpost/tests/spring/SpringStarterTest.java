@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -90,8 +89,7 @@ class SpringStarterTest extends HostApplication {
             assertThat(copy.sender()).isEqualTo("sales@shop.example");
             assertThat(copy.source()).contains("Cc: cc@mail.example", "Hello").doesNotContain("hidden");
         });
-        assertThat(context.getBean("mailOutboxHealthIndicator", HealthIndicator.class)
-                        .health()
+        assertThat(SpringHost.awaitHealth(context)
                         .toString())
                 .contains("UP", "dead=1");
     }

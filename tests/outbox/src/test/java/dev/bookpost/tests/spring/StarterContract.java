@@ -26,7 +26,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.flyway.FlywayMigrationInitializer;
@@ -177,8 +176,7 @@ public abstract class StarterContract {
         }
 
         assertStored(1, 1);
-        assertThat(context.getBean("mailOutboxHealthIndicator", HealthIndicator.class)
-                        .health()
+        assertThat(SpringHost.awaitHealth(context)
                         .getStatus())
                 .isEqualTo(Status.UP);
     }

@@ -47,8 +47,8 @@ class StuckDispatcherTest {
                 assertThat(service.invite("ann@mail.example")).isEqualTo(201);
                 Eventually.within(
                         Duration.ofMinutes(2), () -> webhook.requests.toString().contains("no progress"));
-                worker.get("/health/live").expect(503);
-                assertThat(worker.get("/metrics").response().body()).contains("bookpost_dispatcher_stalled 1");
+                Eventually.until(() -> worker.get("/health/live").status() == 503);
+                Eventually.until(() -> worker.get("/metrics").response().body().contains("bookpost_dispatcher_stalled 1"));
                 Eventually.until(
                         () -> service.anonymous().get("/health/sending").status() == 503);
                 assertThat(service.anonymous()
@@ -61,7 +61,7 @@ class StuckDispatcherTest {
 
                 database.execute("drop function refuse cascade");
                 Eventually.until(() -> webhook.requests.toString().contains("no longer stalled"));
-                worker.get("/health/live").expect(200);
+                Eventually.until(() -> worker.get("/health/live").status() == 200);
             }
         }
     }

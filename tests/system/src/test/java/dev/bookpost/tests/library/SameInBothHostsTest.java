@@ -199,6 +199,7 @@ class SameInBothHostsTest {
 
     /** Leaves out the values that depend on time, and the version of the service. */
     private static List<String> metrics(Host host) {
+        Eventually.until(() -> host.scrape().get().contains("bookpost_outbox_paused 0")); // the first read may be slow
         return host.scrape()
                 .get()
                 .lines()
