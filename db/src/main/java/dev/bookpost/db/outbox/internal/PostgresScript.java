@@ -42,21 +42,36 @@ public final class PostgresScript {
 
             """;
 
-    private static final String CREATE_SCHEMA = """
+    /** "If not exists" alone would need the right to create them, even where they exist. */
+    private static final String CREATE_SCHEMA_AND_HISTORY = """
             do $$ begin
-                if to_regnamespace('%1$s') is null then
-                    create schema %1$s;
-                end if;
+            if to_regnamespace('%1$s') is null then
+                create schema %1$s;
+            end if;
+            if to_regclass('%2$s') is null then
+            %3$send if;
             end $$;
-
             """;
 
+    /** The second condition cannot even be parsed without the table. */
     private static final String VERSION_CHECK = """
             do $$ begin
-                if not %s then
-                    raise exception '%s';
+                if to_regclass('%1$s') is null then
+                    raise exception '%3$s';
+                elsif not %2$s then
+                    raise exception '%3$s';
                 end if;
             end $$;
+            """;
+
+    /** The statements are not indented, because that would change the text of their functions. */
+    private static final String UNLESS_APPLIED = """
+            do $migration$ begin
+            if %s then return; end if;
+
+            %s
+
+            end $migration$;
             """;
 
     private static final String END = """
@@ -81,10 +96,12 @@ public final class PostgresScript {
         String history = SchemaPart.OUTBOX.historyTable();
         return script.header(HOW_TO_APPLY, grants(quoted))
                 + BEGINNING.formatted(quoted)
-                + (script.isFirst() ? CREATE_SCHEMA.formatted(quoted) : "")
-                + script.createHistory(history)
-                + VERSION_CHECK.formatted(script.hasStartingVersion(history), script.wrongVersion())
-                + script.migrations(PostgresMigrations::outboxScript)
+                + (script.isFirst()
+                        ? CREATE_SCHEMA_AND_HISTORY.formatted(quoted, history, script.createHistory(history).indent(4))
+                        : VERSION_CHECK.formatted(history, script.isApplied(history, script.from()), script.tooOld()))
+                + script.migrations(migration -> UNLESS_APPLIED.formatted(
+                        script.isApplied(history, migration.getVersion().getVersion()),
+                        PostgresMigrations.outboxScript(migration.getScript()).strip()))
                 + script.recordInHistory(history)
                 + END;
     }

@@ -2,7 +2,7 @@ package dev.bookpost.db.schema.internal;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
@@ -12,7 +12,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The pending migrations of the outbox as one script, with the rows that Flyway would add to its history. Nothing in it depends on the
- * database's name or users, so a script that was written in one environment can be applied in another that has the same version.
+ * database's name or users, and it leaves out what the history already has. So a script that was written in one environment can be
+ * applied in any other that has at least the same version.
  *
  * @param from the version that the database has, which is 0 without the outbox's tables
  */
@@ -41,7 +42,8 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
             insert into %1$s ("installed_rank", "version", "description", "type", "script", "checksum",
                 "installed_by", "execution_time", "success")
             select coalesce(max("installed_rank"), 0) + 1, '%2$s', '%3$s', 'SQL', '%4$s', %5$d,
-                current_user, 0, true from %1$s;
+                current_user, 0, true from %1$s
+            having count(case when "version" = '%2$s' then 1 end) = 0;
             """;
 
     /**
@@ -75,6 +77,7 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
     public String header(String howToApply, List<String> grants) {
         String text = """
                 Migrates the tables of Bookpost's outbox from version %s to version %s.
+                A database that has a later version than the first gets only what it lacks.
                 %s
 
                 The application needs these grants. Replace APP_USER with its database user.
@@ -87,11 +90,8 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
         return text.strip().lines().map(line -> ("-- " + line).strip() + "\n").collect(Collectors.joining()) + "\n";
     }
 
-    /** Returns the statements that create the history table, if this is the first script. */
+    /** Returns the statements that create the history table, unless it exists. */
     public String createHistory(String table) {
-        if (!isFirst()) {
-            return "";
-        }
         String index = "\"" + table + "_s_idx\"";
         boolean isMysql = folder == MigrationFolder.MYSQL; // which has no "create index if not exists"
         String end = isMysql
@@ -100,23 +100,20 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
         return quoted(HISTORY.formatted(table, end));
     }
 
-    /** Returns a condition that is true if the database has the version that this script starts from. */
-    public String hasStartingVersion(String table) {
-        return quoted("""
-                coalesce((select "version" from "%s" where "success" and "version" is not null
-                        order by "installed_rank" desc limit 1), '%s') = '%s'""".formatted(table, EMPTY, from));
+    /** Returns a condition that is true if the history has this migration. */
+    public String isApplied(String table, String version) {
+        return quoted("exists (select 1 from \"%s\" where \"version\" = '%s' and \"success\")".formatted(table, version));
     }
 
-    /** Returns what to say if it has another. MySQL can show 64 characters. */
-    public String wrongVersion() {
-        return "Already applied? This script is for outbox version " + from;
+    /** Returns what to say if the database is older than the version that this script starts from. MySQL can show 64 characters. */
+    public String tooOld() {
+        return "First apply the script that migrates the outbox to version " + from;
     }
 
-    /** Returns the pending migrations. The function takes a file's name, and returns its SQL as the migrator runs it. */
-    public String migrations(UnaryOperator<String> sqlOfFile) {
+    /** Returns the pending migrations. The function returns the SQL of one. */
+    public String migrations(Function<MigrationInfo, String> sqlOf) {
         return pending.stream()
-                .map(MigrationInfo::getScript)
-                .map(file -> "\n-- " + file + "\n\n" + sqlOfFile.apply(file).strip() + "\n")
+                .map(migration -> "\n-- " + migration.getScript() + "\n\n" + sqlOf.apply(migration).strip() + "\n")
                 .collect(Collectors.joining());
     }
 
@@ -124,8 +121,12 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
     public String recordInHistory(String table) {
         String name = '"' + table + '"';
         StringBuilder sql = new StringBuilder("\n-- The migration history\n\n");
-        if (pending.getFirst().getState().isFailed()) {
-            sql.append("delete from ").append(name).append(" where \"installed_rank\" > 0 and not \"success\";\n");
+        if (folder != MigrationFolder.POSTGRESQL) { // where a failure leaves no row
+            String versions = pending.stream()
+                    .map(migration -> "'" + migration.getVersion() + "'")
+                    .collect(Collectors.joining(", "));
+            sql.append("delete from %s where \"installed_rank\" > 0 and not \"success\" and \"version\" in (%s);\n"
+                    .formatted(name, versions));
         }
         for (MigrationInfo migration : pending) {
             int checksum = MigrationFolder.checksum(folder.read(migration.getScript()));

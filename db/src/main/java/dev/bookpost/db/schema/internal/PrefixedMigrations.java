@@ -52,17 +52,23 @@ public final class PrefixedMigrations {
             Apply it in the application's database, with a client that stops at the first error: mysql DATABASE < FILE
             If it is interrupted, apply it again.""";
 
-    /**
-     * SIGNAL needs a stored program, so the message about a wrong version is the name of a column that does not exist. The client's
-     * character set would otherwise become part of the generated columns.
-     */
-    private static final String MYSQL_BEGINNING = """
+    /** SIGNAL needs a stored program, so the message is the name of a column that does not exist. */
+    private static final String MYSQL_CHECK = """
             set @bookpost_check = if(
                 %s,
                 'do 0', 'select `%s`');
             prepare bookpost_check from @bookpost_check;
             deallocate prepare bookpost_check;
             set @bookpost_check = null;
+            """;
+
+    private static final String H2_CHECK = "select case when not %s then signal('45000', '%s') end;\n";
+
+    private static final String HAS_TABLE =
+            "exists (select 1 from information_schema.tables where table_schema = schema() and table_name = '%s')";
+
+    /** The client's character set would otherwise become part of the generated columns. */
+    private static final String MYSQL_BEGINNING = """
 
             set @bookpost_charset = @@character_set_client, @bookpost_collation = @@collation_connection;
             set character_set_client = utf8mb4, character_set_connection = utf8mb4;
@@ -74,8 +80,6 @@ public final class PrefixedMigrations {
             set character_set_client = @bookpost_charset, collation_connection = @bookpost_collation;
             set @bookpost_charset = null, @bookpost_collation = null;
             """;
-
-    private static final String H2_BEGINNING = "select case when not %s then signal('45000', '%s') end;\n";
 
     private final DataSource database;
     private final boolean isH2;
@@ -233,13 +237,19 @@ public final class PrefixedMigrations {
                 .map(table -> "grant select, insert, update, delete on " + table + " to APP_USER;")
                 .toList();
         return script.header(isH2 ? "Apply it in the application's schema." : HOW_TO_APPLY, grants)
-                + script.createHistory(history)
-                + (isH2 ? H2_BEGINNING : MYSQL_BEGINNING)
-                        .formatted(script.hasStartingVersion(history), script.wrongVersion())
-                + script.migrations(file -> folder().read(file).replace("${prefix}", prefix))
+                + (script.isFirst() ? script.createHistory(history) : versionCheck(script, history))
+                + (isH2 ? "" : MYSQL_BEGINNING)
+                // These migrations are safe to repeat, so only the rows of the history are conditional.
+                + script.migrations(migration -> folder().read(migration.getScript()).replace("${prefix}", prefix))
                 + (isH2 ? "" : "\nstart transaction;\n")
                 + script.recordInHistory(history)
                 + (isH2 ? "" : MYSQL_END);
+    }
+
+    private String versionCheck(MigrationScript script, String history) {
+        String check = isH2 ? H2_CHECK : MYSQL_CHECK;
+        return check.formatted(HAS_TABLE.formatted(history), script.tooOld())
+                + check.formatted(script.isApplied(history, script.from()), script.tooOld());
     }
 
     private static boolean isDenied(Throwable failure) {

@@ -1,5 +1,6 @@
 package dev.bookpost.tests.schema;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,6 +38,9 @@ import org.springframework.context.ApplicationContext;
 @Tag("slow")
 public abstract class MigrationScriptContract {
 
+    /** Stands for a database that this release has migrated. */
+    private static final int CURRENT = -1;
+
     private final String user = "app_" + UUID.randomUUID().toString().substring(0, 8);
     private final List<ScriptDatabase> databases = new ArrayList<>();
 
@@ -47,8 +51,16 @@ public abstract class MigrationScriptContract {
     protected abstract String load(int format) throws SQLException;
 
     private ScriptDatabase open(int format) throws SQLException {
-        databases.add(new ScriptDatabase(load(format), folder));
-        return databases.getLast();
+        ScriptDatabase database = new ScriptDatabase(load(format == CURRENT ? 0 : format), folder);
+        databases.add(database);
+        if (format == CURRENT) {
+            try (MailOutbox outbox = MailOutbox.builder(database.admin()).from("hello@shop.example").build();
+                    Connection connection = Jdbc.begin(database.admin())) {
+                outbox.enqueue(connection, StoreFixture.welcome(StoreFixture.ANN));
+                connection.commit();
+            }
+        }
+        return database;
     }
 
     @AfterEach
@@ -104,20 +116,51 @@ public abstract class MigrationScriptContract {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 4", "4, 8", "8, 4", "4, 0"})
-    void the_script_fails_on_another_version_and_changes_nothing(int writtenFor, int appliedTo) throws Exception {
+    @ValueSource(ints = {0, 4, 9, 10, CURRENT})
+    void the_script_for_an_empty_database_is_a_flyway_migration_for_any(int format) throws Exception {
+        assertSuits(0, format, (database, script) -> database.applicationsFlyway(script).migrate());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9, CURRENT})
+    void the_script_for_an_upgrade_suits_a_later_version(int format) throws Exception {
+        assertSuits(8, format, (database, script) -> database.applyWithClient(script).expect(0));
+    }
+
+    private interface Tool {
+        void apply(ScriptDatabase database, String script) throws Exception;
+    }
+
+    private void assertSuits(int writtenFor, int format, Tool tool) throws Exception {
         String script = MailOutbox.builder(open(writtenFor).admin()).migrationSql();
-        ScriptDatabase other = open(appliedTo);
-        List<String> before = other.schema();
+        ScriptDatabase database = open(format);
+        List<String> emails = database.emails();
+        assertThat(emails.isEmpty()).isEqualTo(format == 0);
 
-        String output = other.applyWithClient(script).output();
+        tool.apply(database, script);
 
-        assertThat(output)
-                .containsPattern(
-                        appliedTo == 0
-                                ? "flyway.* exist"
-                                : "Already applied\\? This script is for outbox version \\d+");
-        assertThat(other.schema()).isEqualTo(before);
+        ScriptDatabase migrated = open(format);
+        MailOutbox.builder(migrated.admin()).build().close();
+        assertThat(database.schema()).containsExactlyElementsOf(migrated.schema());
+        assertThat(database.history()).containsExactlyElementsOf(migrated.history());
+        assertThat(database.emails()).isEqualTo(emails);
+        assertThat(MailOutbox.builder(database.admin()).isMigrated()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 4", "4, 0"})
+    void the_script_for_an_upgrade_fails_on_an_older_version_and_changes_nothing(int writtenFor, int appliedTo)
+            throws Exception {
+        ScriptDatabase staging = open(writtenFor);
+        String script = MailOutbox.builder(staging.admin()).migrationSql();
+        ScriptDatabase older = open(appliedTo);
+        List<String> before = older.schema();
+
+        String output = older.applyWithClient(script).output();
+
+        String version = staging.history().getLast().split(" ", 2)[0];
+        assertThat(output).contains("First apply the script that migrates the outbox to version " + version);
+        assertThat(older.schema()).isEqualTo(before);
     }
 
     /** Only PostgreSQL has transactions for DDL, so only its test calls this. */

@@ -164,6 +164,15 @@ final class ScriptDatabase implements AutoCloseable {
         return new JdbcTemplate(admin).queryForObject("show create table " + table, (row, number) -> row.getString(2));
     }
 
+    List<String> emails() {
+        return schema().isEmpty()
+                ? List.of()
+                : Jdbc.query(
+                        admin,
+                        "select concat_ws(' ', id, recipient, state, payload) from "
+                                + (isPostgres ? "bookpost.email_outbox" : "bookpost_email") + " order by seq");
+    }
+
     List<String> history() {
         return Jdbc.query(
                 admin,

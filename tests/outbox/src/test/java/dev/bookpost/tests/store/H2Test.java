@@ -236,7 +236,7 @@ class H2Test {
     }
 
     @Test
-    void the_script_creates_the_tables_once() {
+    void the_script_creates_the_tables_and_can_be_repeated() {
         DataSource database = new DriverManagerDataSource(inMemory(""));
         MailOutboxBuilder builder = MailOutbox.builder(database);
         String script = builder.migrationSql();
@@ -245,9 +245,25 @@ class H2Test {
 
         assertThat(builder.isMigrated()).isTrue();
         assertThat(builder.migrationSql()).isEmpty();
-        assertThatThrownBy(() -> Jdbc.query(database, script))
+        Jdbc.query(database, script);
+        assertThat(builder.isMigrated()).isTrue();
+    }
+
+    @Test
+    void the_script_for_an_upgrade_suits_its_own_and_later_versions() {
+        DataSource database = new DriverManagerDataSource(inMemory(""));
+        MailOutboxBuilder builder = MailOutbox.builder(database);
+        builder.build().close();
+        Jdbc.query(database, "delete from bookpost_flyway where cast(\"version\" as int) > 9");
+        String script = builder.migrationSql();
+
+        Jdbc.query(database, script);
+        Jdbc.query(database, script);
+
+        assertThat(builder.isMigrated()).isTrue();
+        assertThatThrownBy(() -> Jdbc.query(new DriverManagerDataSource(inMemory("")), script))
                 .rootCause()
-                .hasMessageStartingWith("Already applied? This script is for outbox version 0");
+                .hasMessageStartingWith("First apply the script that migrates the outbox to version 9");
     }
 
     @Nested
