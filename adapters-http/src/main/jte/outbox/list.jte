@@ -61,6 +61,10 @@
   @if(!list.linkedFilters().isEmpty())
     <p class="line"><strong>${String.join(" · ", list.linkedFilters())}</strong><a href="${list.linkToWholeTab()}">${words.text("console.filters.remove")}</a></p>
   @endif
+  !{var restored = list.linkToRestored();}
+  @if(restored.isPresent())
+    <p class="panel wait">${words.text("console.restored.among")} <a id="restored" href="${restored.get()}">${words.text("console.restored.review")}</a></p>
+  @endif
   @if(list.isCut())
     <p class="panel wait">${words.text("console.undelivered.cut")}</p>
   @endif
@@ -90,7 +94,7 @@
           @for(var email : list.rows())
             !{var mail = email.mail();}
             !{var name = list.names().get(mail.recipient());}
-            <tr>@if(acts)<td class="tick"><input type="checkbox" name="id" value="${mail.id().toString()}" aria-label="${words.text("console.choose.one", mail.recipient())}"></td>@endif<td>@template.outbox.recipient(visit = visit, mail = mail, name = name, subject = list.subjects().get(mail.id()))</td><td>@template.outbox.state(words = words, email = email)</td><td class="num opt">${ListPage.countedAttempts(mail)}</td><td class="num opt">${mail.log().isEmpty() ? "" : words.recent(mail.log().getLast().at())}</td><td class="num">${words.recent(mail.enqueuedAt())}</td></tr>
+            <tr>@if(acts)<td class="tick"><input type="checkbox" name="id" value="${mail.id().toString()}" aria-label="${words.text("console.choose.one", mail.recipient())}"></td>@endif<td>@template.outbox.recipient(visit = visit, mail = mail, name = name, subject = list.subjects().get(mail.id()))</td><td>@template.outbox.state(words = words, email = email)</td><td class="num opt">${ListPage.countedAttempts(email)}</td><td class="num opt">${mail.log().isEmpty() ? "" : words.recent(mail.log().getLast().at())}</td><td class="num">${words.recent(mail.enqueuedAt())}</td></tr>
           @endfor
       </tbody></table>
       <p class="line"><a href="${list.exportLink()}">${words.text("console.export")}</a> <span class="soft small">${list.isBySubject() ? words.text("console.export.subject") : words.text("console.export.limit", EmailExport.MAX_ROWS)}</span></p>

@@ -13,6 +13,7 @@
 !{var losses = overview.losses();}
 !{var open = figures.losses().open();}
 !{var leadingLoss = overview.leadingLoss();}
+!{var setAside = figures.setAside().orElse(null);}
 !{var relaySince = stats.relay().since();}
 <div class="stack airy">
   <p class="panel bad" id="offline" role="alert" hidden>${words.text("console.offline")}</p>
@@ -53,6 +54,9 @@
           @endif
           <p>${words.text("flow.waiting", words.number(now.waiting()), now.waiting())} ${words.text(overview.flowKey() + ".do")}</p>
         @endif
+        @if(setAside != null)
+          <p>${words.text("console.restored", words.recent(setAside.restoredAt()))} <a id="restored" href="${losses.restored(setAside).link()}">${words.text("console.restored.review")}</a></p>
+        @endif
         @if(!losses.recent().isEmpty())
           <div id="losses"><p><strong>${words.text("flow.lost")}</strong></p>!{int number = 0;}@for(var line : losses.recent())<p>@if(line.link() == null)${line.text()}@else<a id="loss-${++number}" href="${line.link()}">${line.text()}</a>@endif</p>@endfor</div>
         @endif
@@ -63,6 +67,12 @@
           <form method="post" action="${visit.home()}">@template.outbox.hidden(visit = visit)<button class="go" id="resume" name="do" value="resume">${words.text(stats.paused() ? "console.resume" : "console.retry")}</button></form>
         @endif
       </div>
+      @if(!figures.conflictingSchemas().isEmpty())
+        <section class="panel wait stack" id="shared"><p class="state">@template.outbox.icon(name = "alert")${words.text("console.shared")}</p>
+          <p>${words.text("console.shared.why", String.join(", ", figures.conflictingSchemas()))}</p>
+          <p>${words.text("console.shared.do")}</p>
+        </section>
+      @endif
       @if(figures.alertsFailingSince().isPresent())
         <section class="panel wait stack" id="failing-alerts"><p class="state">@template.outbox.icon(name = "alert")${words.text("alert.failing")}</p>
           <h2>${words.text("alert.failing.since", words.recent(figures.alertsFailingSince().get()))}</h2>
@@ -102,11 +112,14 @@
           @endfor
         </ul></section>
     @endif
-    @if(!now.dead().isEmpty())
+    @if(!now.dead().isEmpty() || setAside != null)
       <section class="stack"><div class="line"><h2>${words.text("console.reasons")}</h2><span class="soft small end">${words.text("console.stopped")}</span></div>
         <form method="post" action="${visit.link("/check")}">@template.outbox.hidden(visit = visit)<input type="hidden" name="do" value="requeue-all"><table>
           <thead><tr><th scope="col">${words.text("console.reason")}</th><th scope="col" class="num">${words.text("console.mails")}</th><th scope="col" class="opt">${words.text("console.last")}</th>@if(visit.mayChange())<th scope="col"><span class="hide">${words.text("console.action")}</span></th>@endif</tr></thead>
           <tbody>
+            @if(setAside != null)
+              <tr><td><a id="dead-RESTORED" href="${losses.restored(setAside).link()}">${words.text("reason.RESTORED")}</a><small class="warn">${words.text("console.arrived", words.number(setAside.emails()))}</small></td><td class="num">${words.number(setAside.emails())}</td><td class="opt">${words.dayAndClock(setAside.restoredAt())}</td>@if(visit.mayChange())<td class="num"><button class="small-btn" id="requeue-RESTORED" name="reason" value="RESTORED" aria-label="${words.text("console.requeue.all")}: ${words.text("reason.RESTORED")}">${words.text("console.requeue.all")}</button></td>@endif</tr>
+            @endif
             @for(var group : now.dead())
               <tr><td><a id="dead-${group.reason().name()}" href="${visit.link("/mails")}?reason=${group.reason().name()}&amp;state=DEAD">${losses.nameOf(group.reason())}</a>@if(losses.possibleArrivals(group.reason()) > 0)<small class="warn">${words.text("console.arrived", losses.possibleArrivals(group.reason()))}</small>@endif@for(String reply : figures.deadReplies().describe(group, visit))<small class="note">${reply}</small>@endfor</td><td class="num">${words.number(group.mails())}</td><td class="opt">${words.dayAndClock(group.latest())}</td>@if(visit.mayChange())<td class="num"><button class="small-btn" id="requeue-${group.reason().name()}" name="reason" value="${group.reason().name()}" aria-label="${words.text("console.requeue.all")}: ${losses.nameOf(group.reason())}">${words.text("console.requeue.all")}</button></td>@endif</tr>
             @endfor

@@ -14,7 +14,5 @@ where purpose in ('RESET', 'CONFIRM')
       select from email_outbox email
       where email.recipient = token.about and email.enqueued_at = token.created_at);
 
--- A reader whose cursor is still valid may have seen changes that the restore has undone, so it must list everything again.
-insert into studio_event (id, type, occurred_at) values (gen_random_uuid(), 'STUDIO_UPDATED', now());
 update event_webhook
 set lease = null, leased_until = null, failures = 0, next_attempt_at = null, failure_alert_at = null, gap_alert_at = 'epoch';

@@ -11,6 +11,7 @@ import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
+import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Passwords;
@@ -91,7 +92,8 @@ public final class Bookpost implements AutoCloseable {
         BookpostComposer composer = composer(settings, logo::get);
         OutboxStore storage = store == null ? new JooqOutboxStore(pool, database.schema()) : store;
         OutboxWiring wiring = new OutboxWiring(settings, gateway, running);
-        OutboxRuntime outbox = new OutboxRuntime(wiring.options(), storage, clock, StudioResends.KEPT_KINDS);
+        RestoreCheck restores = wiring.checkForRestore(database, storage);
+        OutboxRuntime outbox = new OutboxRuntime(wiring.options(), storage, clock, StudioResends.KEPT_KINDS, restores);
         ProviderWiring providers = wiring.providers(composer, storage);
         MicrometerMetrics metrics = new MicrometerMetrics(registry, outbox, storage.bounces(), clock);
         RecordBounceUseCase bounces = BounceCommands.useCase(database, storage.bounces(), clock);

@@ -6,14 +6,18 @@ import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxAdapters.DispatcherRole;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
+import dev.bookpost.db.schema.Scripts;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.http.outbox.internal.webhook.AlertWebhook;
+import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import dev.bookpost.persistence.studio.internal.StudioRestoreTransactions;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.ImapBounceSource;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
@@ -46,6 +50,22 @@ final class OutboxWiring {
         this.running = running;
         choice = settings.providers.choice(settings, replacement);
         options = options(settings);
+    }
+
+    /**
+     * Records a restore, if there has been one, and returns the check for later use. The booking service does not start unless that
+     * succeeds, because its jobs would give away the seats of requests that ran out since the backup.
+     */
+    RestoreCheck checkForRestore(Database database, OutboxStore store) {
+        if (settings.outboxSchema != null) {
+            RestoreCheck check = RestoreCheck.of(store);
+            check.attempt();
+            return check;
+        }
+        RestoreCheck check =
+                RestoreCheck.of(store, new StudioRestoreTransactions(database, Scripts.read("db/restore/studio.sql")));
+        check.require();
+        return check;
     }
 
     CaptureMode captureMode() {

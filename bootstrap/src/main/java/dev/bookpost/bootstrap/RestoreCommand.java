@@ -5,6 +5,8 @@ import dev.bookpost.db.backup.Restore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 
@@ -28,16 +30,22 @@ final class RestoreCommand extends BackupFileCommand {
         System.out.printf(
                 "Restored %,d rows. All sessions and API tokens have ended, and the outbox is paused.%n",
                 result.rows());
+        List<String> steps = new ArrayList<>();
+        steps.add("Put the original secret key in BOOKPOST_SECRET_KEY or, in embedded mode, in "
+                + SecretKeyFile.in(settings.dataDir));
+        steps.add(
+                "Start the service, and repeat the changes that were made after the backup. See docs/booking/backup.md#restore");
         System.out.printf(
                 "Emails that may have been sent since the backup, now marked uncertain: %,d%n",
                 result.uncertainEmails());
+        if (result.uncertainEmails() > 0) {
+            steps.add("Review those emails: bookpost outbox list --state PENDING --uncertain --limit "
+                    + result.uncertainEmails());
+        }
+        steps.add("Resume sending: bookpost outbox resume");
         System.out.println("Next steps:");
-        System.out.println("  1. Put the original secret key in BOOKPOST_SECRET_KEY or, in embedded mode, in "
-                + SecretKeyFile.in(settings.dataDir));
-        System.out.println("  2. Review those emails: bookpost outbox list --state PENDING --uncertain --limit "
-                + Math.max(1, result.uncertainEmails()));
-        System.out.println("  3. Repeat the booking changes, erasures and discards made after the backup.");
-        System.out.println("     See docs/booking/backup.md#restore");
-        System.out.println("  4. Resume sending: bookpost outbox resume");
+        for (int i = 0; i < steps.size(); i++) {
+            System.out.println("  " + (i + 1) + ". " + steps.get(i));
+        }
     }
 }

@@ -4,5 +4,4 @@ alter table ${prefix}control add column if not exists restored_at bigint;
 alter table ${prefix}email add column if not exists set_aside_at bigint;
 
 alter table ${prefix}dispatcher add column if not exists written_at bigint;
-alter table ${prefix}dispatcher add column if not exists table_identity varchar(100);
-alter table ${prefix}dispatcher add column if not exists stopped boolean not null default false;
+alter table ${prefix}dispatcher add column if not exists dump_probe real;

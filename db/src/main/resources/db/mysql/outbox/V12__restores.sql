@@ -10,7 +10,7 @@ set @bookpost_ddl = (
 prepare bookpost_ddl from @bookpost_ddl;
 execute bookpost_ddl;
 
--- A restore made the email dead at this time. The mark counts only while the email is dead since then.
+-- A restore made the email dead at this time. A requeue makes it due anew, which outdates the mark.
 set @bookpost_ddl = (
     select case when count(*) = 0
         then 'alter table ${prefix}email add column set_aside_at bigint'
@@ -20,14 +20,14 @@ set @bookpost_ddl = (
 prepare bookpost_ddl from @bookpost_ddl;
 execute bookpost_ddl;
 
--- When the report was written, since seen_at can be in the future; the identity of this table, which loading a dump changes; and
--- whether the process stopped cleanly. Processes of 0.10 and older leave these empty.
+-- When the report was written, since seen_at can be in the future, and a number with more digits than a dump keeps of a float.
+-- Processes of 0.10 and older leave these empty.
 set @bookpost_ddl = (
     select case when count(*) = 0
-        then 'alter table ${prefix}dispatcher add column written_at bigint, add column table_identity varchar(100), add column stopped boolean not null default false'
+        then 'alter table ${prefix}dispatcher add column written_at bigint, add column dump_probe float'
         else 'do 0' end
     from information_schema.columns
-    where table_schema = database() and table_name = '${prefix}dispatcher' and column_name = 'stopped');
+    where table_schema = database() and table_name = '${prefix}dispatcher' and column_name = 'dump_probe');
 prepare bookpost_ddl from @bookpost_ddl;
 execute bookpost_ddl;
 

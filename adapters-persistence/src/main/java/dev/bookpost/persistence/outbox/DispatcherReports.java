@@ -18,17 +18,22 @@ import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
-import dev.bookpost.persistence.outbox.internal.ReportRenewal;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
+import dev.bookpost.persistence.outbox.internal.ApplicationSchema;
+import dev.bookpost.persistence.outbox.internal.Heartbeats;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Records;
 import org.jooq.SelectField;
 import org.jooq.impl.DSL;
 import org.jooq.types.DayToSecond;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Writes what each dispatcher reports about itself, and combines the reports for operators. */
 @NullMarked
@@ -38,16 +43,28 @@ final class DispatcherReports {
             OUTBOX_DISPATCHER.SEEN_AT.gt(currentInstant().sub(DayToSecond.valueOf(StoreConventions.REPORT_LIFETIME)));
     private static final Field<String> STATE = coalesce(OUTBOX_DISPATCHER.EXACT_STATE, OUTBOX_DISPATCHER.RELAY_STATE);
 
-    static final ReportRenewal RENEWAL = new ReportRenewal(
-            new ReportRenewal.Reports(OUTBOX_DISPATCHER.ID, OUTBOX_DISPATCHER.SEEN_AT),
-            new ReportRenewal.Reports(OUTBOX_PROVIDER.DISPATCHER, OUTBOX_PROVIDER.SEEN_AT),
-            OUTBOX_PROVIDER.STATE,
-            OUTBOX_CONTROL.RETRY_AT,
+    private static final Field<Long> TABLE_OID = DSL.field("cast(tableoid as bigint)", Long.class);
+
+    /** A table's OID survives a failover, VACUUM FULL and pg_upgrade, but not a dump. */
+    static final Heartbeats HEARTBEATS = new Heartbeats(
+            new Heartbeats.Dispatchers(
+                    OUTBOX_DISPATCHER.ID,
+                    OUTBOX_DISPATCHER.SEEN_AT,
+                    OUTBOX_DISPATCHER.WRITTEN_AT,
+                    STATE,
+                    OUTBOX_DISPATCHER.TABLE_OID.ne(TABLE_OID)),
+            new Heartbeats.Providers(OUTBOX_PROVIDER.DISPATCHER, OUTBOX_PROVIDER.SEEN_AT, OUTBOX_PROVIDER.STATE),
+            new Heartbeats.Control(
+                    OUTBOX_CONTROL.RETRY_AT, OUTBOX_CONTROL.RESTORED, OUTBOX_CONTROL.RESTORED_AT, DSL.noCondition()),
+            Map.of(OUTBOX_DISPATCHER.WRITTEN_AT, currentInstant(), OUTBOX_DISPATCHER.TABLE_OID, TABLE_OID),
             delay -> currentInstant().add(DayToSecond.valueOf(delay)));
+
+    private static final Condition IS_SENDING = IS_RUNNING.and(STATE.ne(RelayState.UNKNOWN.name()));
 
     private DispatcherReports() {}
 
-    static void write(DSLContext db, UUID dispatcher, DispatcherReport report) {
+    static HeartbeatReply write(
+            DSLContext db, UUID dispatcher, DispatcherReport report, @Nullable ApplicationSchema schema) {
         Condition isUnchanged = STATE.eq(report.state().name());
         db.insertInto(OUTBOX_DISPATCHER)
                 .set(OUTBOX_DISPATCHER.ID, dispatcher)
@@ -58,6 +75,12 @@ final class DispatcherReports {
                 .set(OUTBOX_DISPATCHER.LAST_ERROR, report.lastError())
                 .set(OUTBOX_DISPATCHER.SENDS_PER_SECOND, report.sendsPerSecond())
                 .set(OUTBOX_DISPATCHER.SLOW_SENDS, report.slowSends())
+                .set(OUTBOX_DISPATCHER.WRITTEN_AT, currentInstant())
+                .set(
+                        OUTBOX_DISPATCHER.TABLE_OID,
+                        DSL.field("cast(to_regclass('outbox_dispatcher') as bigint)", Long.class))
+                .set(OUTBOX_DISPATCHER.DEFAULT_SCHEMA, schema == null ? null : schema.name())
+                .set(OUTBOX_DISPATCHER.CHOSE_SCHEMA, schema == null ? null : schema.choseOutboxSchema())
                 .onConflict(OUTBOX_DISPATCHER.ID)
                 .doUpdate()
                 .setNonKeyToExcluded()
@@ -66,6 +89,28 @@ final class DispatcherReports {
                         OUTBOX_DISPATCHER.RELAY_SINCE,
                         when(isUnchanged, OUTBOX_DISPATCHER.RELAY_SINCE).else_(currentInstant()))
                 .execute();
+        return HEARTBEATS.reply(db, dispatcher, otherSchema(schema));
+    }
+
+    /** Returns the query for {@link HeartbeatReply#otherSchema}. */
+    static Field<String> otherSchema(@Nullable ApplicationSchema own) {
+        return own == null || own.choseOutboxSchema()
+                ? Heartbeats.NO_OTHER_SCHEMA
+                : field(select(DSL.min(OUTBOX_DISPATCHER.DEFAULT_SCHEMA))
+                        .from(OUTBOX_DISPATCHER)
+                        .where(IS_SENDING, OUTBOX_DISPATCHER.DEFAULT_SCHEMA.ne(own.name())));
+    }
+
+    static List<String> conflictingSchemas(DSLContext db) {
+        Map<String, Boolean> choseByName = db.select(
+                        OUTBOX_DISPATCHER.DEFAULT_SCHEMA, DSL.boolAnd(OUTBOX_DISPATCHER.CHOSE_SCHEMA))
+                .from(OUTBOX_DISPATCHER)
+                .where(IS_SENDING, OUTBOX_DISPATCHER.DEFAULT_SCHEMA.isNotNull())
+                .groupBy(OUTBOX_DISPATCHER.DEFAULT_SCHEMA)
+                .collect(Records.intoMap());
+        return choseByName.size() > 1 && choseByName.containsValue(false)
+                ? choseByName.keySet().stream().sorted().toList()
+                : List.of();
     }
 
     /** Returns the closest state that older processes can read during a rolling upgrade. */

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
 import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -42,6 +43,16 @@ record JooqInternalDesk(DSLContext db) implements InternalDesk {
     @Override
     public LossRepository losses() {
         return new JooqLossRepository(db);
+    }
+
+    @Override
+    public RestoreRepository restores() {
+        return new JooqRestoreRepository(db);
+    }
+
+    @Override
+    public List<String> conflictingSchemas() {
+        return DispatcherReports.conflictingSchemas(db);
     }
 
     @Override

@@ -33,6 +33,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
+import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
@@ -78,9 +79,15 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
+        return search(query, RestoreFilter.ANY, page);
+    }
+
+    @Internal
+    @Override
+    public Page<TrackedMail> search(EmailQuery query, RestoreFilter restored, Page.Request page) {
         Long after = page.after() == null ? null : StoreConventions.parseCursor(page.after());
         List<TrackedMail> mails = JooqOutbox.selectTracked(db)
-                .where(matches(query))
+                .where(matches(query), JooqRestoreRepository.matches(restored))
                 .and(isNullOr(after, EMAIL.SEQ::lt))
                 .orderBy(EMAIL.SEQ.desc())
                 .limit(page.limit() + 1)
@@ -95,7 +102,13 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public int count(EmailQuery query, int limit) {
-        return db.fetchValue(countUpTo(EMAIL, matches(query), limit));
+        return count(query, RestoreFilter.ANY, limit);
+    }
+
+    @Internal
+    @Override
+    public int count(EmailQuery query, RestoreFilter restored, int limit) {
+        return db.fetchValue(countUpTo(EMAIL, matches(query).and(JooqRestoreRepository.matches(restored)), limit));
     }
 
     private static Condition isOneOf(Set<MailState> states) {
@@ -186,7 +199,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .orderBy(EMAIL_OUTBOX.SEQ)
                 .limit(limit)
                 .fetch(mapping(RequeueRule.Facts::new));
-        return RequeueRule.judge(found, filter, new JooqLossRepository(db),
+        return RequeueRule.judge(found, filter, internal(),
                 ids -> JooqOutboxStore.FLOODS.followedOnlyByStopped(db, ids, EMAIL_OUTBOX, isSibling));
     }
 
@@ -459,7 +472,8 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     }
 
     private static Field<List<DeadGroup>> deadGroups() {
-        Table<?> dead = select(EMAIL_OUTBOX.REASON, EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.LOG)
+        Field<Boolean> isSetAside = field(JooqRestoreRepository.IS_SET_ASIDE).as("is_set_aside");
+        Table<?> dead = select(EMAIL_OUTBOX.REASON, EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.LOG, isSetAside)
                 .from(EMAIL_OUTBOX)
                 .where(IS_DEAD)
                 .orderBy(EMAIL_OUTBOX.SEQ.desc())
@@ -470,6 +484,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                                 EMAIL_OUTBOX.REASON.convertFrom(Reason::valueOf), DSL.count(),
                                 max(EMAIL_OUTBOX.NEXT_ATTEMPT_AT), mode().withinGroupOrderBy(reply))
                         .from(dead)
+                        .where(not(isSetAside))
                         .groupBy(EMAIL_OUTBOX.REASON)
                         .orderBy(DSL.count().desc()))
                 .convertFrom(groups -> groups.map(mapping(DeadGroup::new)));
@@ -499,7 +514,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     @Override
     public int forget(Instant before, int limit) {
         db.deleteFrom(OUTBOX_ACT).where(OUTBOX_ACT.AT.lt(before)).execute();
-        db.deleteFrom(OUTBOX_DISPATCHER).where(OUTBOX_DISPATCHER.SEEN_AT.lt(before)).execute();
+        db.deleteFrom(OUTBOX_DISPATCHER).where(DispatcherReports.HEARTBEATS.isObsolete(db, before)).execute();
         db.deleteFrom(OUTBOX_MAILBOX_FAILURE).where(OUTBOX_MAILBOX_FAILURE.EXPIRES_AT.lt(before)).execute();
         SharedContents.deleteUnused(db);
         db.deleteFrom(EMAIL_BOUNCE).where(EMAIL_BOUNCE.RECEIVED_AT.lt(before)).execute();

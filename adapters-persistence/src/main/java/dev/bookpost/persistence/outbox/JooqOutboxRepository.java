@@ -173,8 +173,7 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
 
     @Override
     public Instant report(UUID dispatcher, DispatcherReport report) {
-        DispatcherReports.write(db, dispatcher, report);
-        return db.fetchValue(OUTBOX_CONTROL.RETRY_AT);
+        return DispatcherReports.write(db, dispatcher, report, null).retryAt();
     }
 
     @Override

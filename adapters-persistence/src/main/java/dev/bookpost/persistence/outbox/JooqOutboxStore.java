@@ -8,6 +8,7 @@ import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -19,11 +20,13 @@ import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
 import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
 import dev.bookpost.domain.outbox.internal.storage.VersionedContents;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import dev.bookpost.persistence.outbox.internal.ApplicationSchema;
 import dev.bookpost.persistence.outbox.internal.FloodQueries;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
@@ -39,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.DSLContext;
@@ -82,11 +86,19 @@ public final class JooqOutboxStore implements OperatorStore {
     private final MessageInserts inserts;
     private final IdleCheck idleCheck;
     private final Runnable writeCheck;
+    private final @Nullable ApplicationSchema application;
     private final ClaimCursor cursor = new ClaimCursor();
     private final DatabaseEncoding encoding = new DatabaseEncoding();
 
     /** Uses the tables in the given schema, or on the search path if it is null. */
     public JooqOutboxStore(DataSource dataSource, @Nullable String schema) {
+        this(dataSource, schema, null);
+    }
+
+    /** Also takes the application's default schema, which heartbeats compare with those of other processes. */
+    @Internal
+    public JooqOutboxStore(DataSource dataSource, @Nullable String schema, @Nullable ApplicationSchema application) {
+        this.application = application;
         transactions = JdbcTransactions.withCustomPlans(dataSource, schema);
         dispatcherTransactions = JdbcTransactions.forDispatcher(dataSource, schema);
         // On the caller's connection, names are qualified, because even SET LOCAL would affect the caller's own SQL.
@@ -122,8 +134,24 @@ public final class JooqOutboxStore implements OperatorStore {
 
     @Override
     public boolean renewReport(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
-        return idleCheck.withoutTransaction(
-                db -> DispatcherReports.RENEWAL.renew(db, dispatcher, retryAt, extraLifetime));
+        return renewHeartbeat(dispatcher, retryAt, extraLifetime).isPresent();
+    }
+
+    @Internal
+    @Override
+    public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
+        return idleCheck.withoutTransaction(db -> DispatcherReports.HEARTBEATS.renew(
+                db, dispatcher, retryAt, extraLifetime, DispatcherReports.otherSchema(application)));
+    }
+
+    @Internal
+    @Override
+    public HeartbeatReply writeHeartbeat(
+            UUID dispatcher, DispatcherReport report, Consumer<OutboxRepository> otherWork) {
+        return dispatcherTransactions.call(db -> {
+            otherWork.accept(new JooqOutboxRepository(db, cursor, Set.of()));
+            return DispatcherReports.write(db, dispatcher, report, application);
+        });
     }
 
     @Override

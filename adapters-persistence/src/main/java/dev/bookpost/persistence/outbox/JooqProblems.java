@@ -19,6 +19,7 @@ import dev.bookpost.domain.outbox.internal.health.DelayRule;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,12 +54,15 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
     @Override
     public List<Death> deadAfter(Instant time) {
         return db.select(
-                        EMAIL_OUTBOX.ID, EMAIL_OUTBOX.REASON.convertFrom(Reason::valueOf), EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
+                        EMAIL_OUTBOX.ID,
+                        EMAIL_OUTBOX.REASON.convertFrom(Reason::valueOf),
+                        EMAIL_OUTBOX.NEXT_ATTEMPT_AT,
+                        DSL.field(JooqRestoreRepository.IS_SET_ASIDE))
                 .from(EMAIL_OUTBOX)
                 .where(DSL.condition(EMAIL_OUTBOX.DEAD), EMAIL_OUTBOX.NEXT_ATTEMPT_AT.gt(time))
                 .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.desc())
                 .limit(MailDesk.MOST_COUNTED)
-                .fetch(Records.mapping(Death::new));
+                .collect(StoreConventions.deathsNotSetAside());
     }
 
     @Override

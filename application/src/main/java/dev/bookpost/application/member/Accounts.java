@@ -5,6 +5,7 @@ import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Reminders;
 import dev.bookpost.application.booking.internal.ConfirmationLinks;
 import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
@@ -166,6 +167,7 @@ public record Accounts(
             BookingLocks locks = lifecycle.lockMember(tx, member.id());
             erase(locks, lockProven(tx, member, proof).id(), false);
         });
+        RemovalLog.erasedMember(member.id());
     }
 
     /** A session may have been left open on a shared computer. */
@@ -205,6 +207,7 @@ public record Accounts(
             lockStudioAndRefuseIfLastOperator(tx, id);
             erase(lifecycle.lockMember(tx, id), id, true);
         });
+        RemovalLog.erasedMember(id);
     }
 
     private static void lockStudioAndRefuseIfLastOperator(Transaction tx, UUID id) {
@@ -220,15 +223,19 @@ public record Accounts(
         transactions.run(tx -> tx.members().removeExpiredTokens(now));
         transactions.run(tx -> InternalRepositories.of(tx).waitlistRequests().removePast(now));
         int erased = 0;
-        while (erased < MOST_AT_ONCE && transactions.call(tx -> forgetOne(tx, now))) {
+        while (erased < MOST_AT_ONCE && forgetOne(now)) {
             erased++;
         }
     }
 
     /** One to a transaction, because each erasure reads the whole email history. */
-    private boolean forgetOne(Transaction tx, Instant now) {
-        List<Member> forgotten = tx.members().lockForgotten(now.minus(UNCONFIRMED_FOR), 1);
-        forgotten.forEach(member -> erase(lifecycle.lockMember(tx, member.id()), member.id(), false));
+    private boolean forgetOne(Instant now) {
+        List<Member> forgotten = transactions.call(tx -> {
+            List<Member> locked = tx.members().lockForgotten(now.minus(UNCONFIRMED_FOR), 1);
+            locked.forEach(member -> erase(lifecycle.lockMember(tx, member.id()), member.id(), false));
+            return locked;
+        });
+        forgotten.forEach(member -> RemovalLog.erasedMember(member.id()));
         return !forgotten.isEmpty();
     }
 

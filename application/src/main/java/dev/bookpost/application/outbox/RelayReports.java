@@ -68,7 +68,8 @@ final class RelayReports {
                 mayRest && state == RelayState.REACHABLE ? longestPoll.minusNanos(EVERY) : Duration.ZERO;
         boolean hasStoppedSending = toldRate > 0 && report.sendsPerSecond() == 0;
         boolean isIdle = unchanged && attempts == toldAttempts && !hasStoppedSending && state == RelayState.REACHABLE;
-        if (isIdle && transactions.renewReport(dispatcher, retryAt, extraLifetime.isPositive() ? extraLifetime : Duration.ZERO)) {
+        if (isIdle && transactions
+                .renewHeartbeat(dispatcher, retryAt, extraLifetime.isPositive() ? extraLifetime : Duration.ZERO).isPresent()) {
             toldAt = clock.getAsLong();
             return;
         }
@@ -94,7 +95,7 @@ final class RelayReports {
         toldAt = clock.getAsLong();
         retryAt = asked;
         if (extraLifetime.isPositive()) {
-            transactions.renewReport(dispatcher, retryAt, extraLifetime);
+            transactions.renewHeartbeat(dispatcher, retryAt, extraLifetime);
         }
     }
 
@@ -126,15 +127,14 @@ final class RelayReports {
     }
 
     private Instant store(DispatcherReport report, List<ProviderStatus> providers) {
-        return transactions.call(outbox -> {
+        return transactions.writeHeartbeat(dispatcher, report, outbox -> {
             if (!providers.isEmpty() || !toldProviders.isEmpty()) {
                 outbox.deliveries().ifPresent(deliveries -> {
                     deliveries.report(dispatcher, providers);
                     quotas = deliveries.exhaustedQuotas();
                 });
             }
-            return outbox.report(dispatcher, report);
-        });
+        }).retryAt();
     }
 
     private Instant write(DispatcherReport report, List<ProviderStatus> providers) {

@@ -88,6 +88,7 @@ public final class Restore {
         if (parts.contains(SchemaPart.BOOKPOST)) {
             SchemaPart.BOOKPOST.migrate(transaction);
             transaction.execute(Scripts.read("db/restore/bookpost.sql"));
+            transaction.execute(Scripts.read("db/restore/studio.sql"));
         }
         transaction.execute("analyze " + Catalog.quoted(catalog.dataTables()));
         String uncertain = transaction

@@ -5,6 +5,7 @@ import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
 import dev.bookpost.domain.outbox.internal.desk.StandInDesk;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
+import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -285,6 +286,26 @@ public interface MailDesk {
      * @return about how many; at the limit there may be more
      */
     int forget(Instant before, int limit);
+
+    /**
+     * Searches among the emails that a restore has set aside, or among the others. By default none is set aside.
+     *
+     * @hidden
+     */
+    @Internal
+    default Page<TrackedMail> search(EmailQuery query, RestoreFilter restored, Page.Request page) {
+        return restored.matches(false) ? search(query, page) : new Page<>(List.of(), null);
+    }
+
+    /**
+     * Counts in the same way.
+     *
+     * @hidden
+     */
+    @Internal
+    default int count(EmailQuery query, RestoreFilter restored, int limit) {
+        return restored.matches(false) ? count(query, limit) : 0;
+    }
 
     /**
      * Returns the queries that are not API, in this transaction.

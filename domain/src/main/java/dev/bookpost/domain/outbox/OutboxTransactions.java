@@ -1,10 +1,13 @@
 package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Transactions that see the outbox alone, so that it can be taken into another program. */
@@ -31,6 +34,21 @@ public interface OutboxTransactions {
      */
     default boolean renewReport(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
         return false;
+    }
+
+    /** Runs the other work and then {@link OutboxRepository#report} in one transaction. */
+    @Internal
+    default HeartbeatReply writeHeartbeat(UUID dispatcher, DispatcherReport report, Consumer<OutboxRepository> otherWork) {
+        return call(outbox -> {
+            otherWork.accept(outbox);
+            return HeartbeatReply.of(outbox.report(dispatcher, report));
+        });
+    }
+
+    /** Like {@link #renewReport}, and returns nothing where that returns false. */
+    @Internal
+    default Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
+        return renewReport(dispatcher, retryAt, extraLifetime) ? Optional.of(HeartbeatReply.of(retryAt)) : Optional.empty();
     }
 
     /** Is given locked emails in their new state, just before they are saved. The runtime overrides it, to keep contents. */

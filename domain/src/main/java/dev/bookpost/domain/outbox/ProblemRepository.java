@@ -27,7 +27,7 @@ public interface ProblemRepository {
     /** Returns the time by the clock that dates these events. */
     Instant now();
 
-    /** Returns the emails that died after this time, and have been neither resent nor discarded. */
+    /** Returns the emails that died after this time, and have been neither resent nor discarded. A restore's are not among them. */
     List<Death> deadAfter(Instant time);
 
     /** Returns when each email was ended as expired, if that was after this time. */

@@ -13,6 +13,7 @@ import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.events.ReceiveEventsUseCase;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BounceType;
@@ -131,6 +132,11 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         running.close();
         store.requireWritable();
         ContextLoader.run(this::startAdapters);
+    }
+
+    /** Comes before the first enqueue, so that new emails are not taken for those of a backup. */
+    void checkForRestore() {
+        runtime.checkForRestore();
     }
 
     private void startAdapters() {
@@ -317,6 +323,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     public boolean discard(UUID id) {
         boolean discarded = translating(() -> store.discard(id));
         if (discarded) {
+            RemovalLog.discarded(List.of(id), 1);
             listeners.publish(OutboxEvent.Type.DISCARDED, id);
             wakeUp();
         }

@@ -47,7 +47,7 @@ public final class MailOutboxBuilder {
     private final @Nullable DataSource dataSource;
     private final @Nullable LibraryStore store;
     private final OutboxOptions.Builder options = new OutboxOptions.Builder();
-    private String schema = "bookpost";
+    private @Nullable String schema;
     private boolean migrate = true;
     private @Nullable DataSource migrationDataSource;
     private @Nullable EmailAddress from;
@@ -239,7 +239,7 @@ public final class MailOutboxBuilder {
      */
     public boolean isMigrated() {
         return dataSource == null
-                || OutboxStoreException.translating(new OutboxDatabase(dataSource, schema)::isMigrated);
+                || OutboxStoreException.translating(OutboxDatabase.of(dataSource, schema)::isMigrated);
     }
 
     /**
@@ -251,7 +251,7 @@ public final class MailOutboxBuilder {
     public String migrationSql() {
         return dataSource == null
                 ? ""
-                : OutboxStoreException.translating(new OutboxDatabase(dataSource, schema)::migrationSql);
+                : OutboxStoreException.translating(OutboxDatabase.of(dataSource, schema)::migrationSql);
     }
 
     /** Sets how many emails this process sends to a provider at once, from 1 to 100. The default is 4. */
@@ -557,11 +557,14 @@ public final class MailOutboxBuilder {
                 providers.choose(InstantSource.system()), from, fromName, fallbackFrom, Map.copyOf(spellings));
         sending.warnAboutUnencryptedLogins();
         try (Preloading preloading = new Preloading()) {
-            LibraryStore opened = store == null
+            OutboxDatabase.Opened opened = store == null
                     ? OutboxStoreException.translating(() -> openDatabase(preloading))
-                    : OptionChecks.ownStore(store, checked);
-            PostgresMailOutbox outbox = new PostgresMailOutbox(checked, opened, wiring(sending));
+                    : new OutboxDatabase.Opened(OptionChecks.ownStore(store, checked), false);
+            PostgresMailOutbox outbox = new PostgresMailOutbox(checked, opened.store(), wiring(sending));
             MailLibraryCheck.run(sending.composesEmails());
+            if (opened.hasAnswered()) {
+                outbox.checkForRestore();
+            }
             return outbox;
         }
     }
@@ -583,8 +586,8 @@ public final class MailOutboxBuilder {
                 InstantSource.system());
     }
 
-    private LibraryStore openDatabase(Preloading preloading) {
-        return new OutboxDatabase(Objects.requireNonNull(dataSource), schema)
+    private OutboxDatabase.Opened openDatabase(Preloading preloading) {
+        return OutboxDatabase.of(Objects.requireNonNull(dataSource), schema)
                 .open(migrate, migrationDataSource, preloading);
     }
 }

@@ -4,6 +4,7 @@ import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.application.outbox.internal.operations.QueuedEmails;
+import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.ActionResult;
@@ -18,6 +19,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
 import dev.bookpost.wiring.outbox.internal.EmailPreviews;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -152,10 +154,14 @@ public final class OutboxActions {
     public void erase(String address) {
         EmailAddress checked = EmailLimits.address("address", address);
         OutboxStoreException.run(() -> {
+            Optional<UUID> oldest = Optional.empty();
             if (hasDesk()) { // first, so that erasing the operator's own address reaches this entry
-                outbox.operationsOf(operator).log(Operations.OtherChange.ERASED);
+                Operations operations = outbox.operationsOf(operator);
+                operations.log(Operations.OtherChange.ERASED);
+                oldest = operations.oldestTo(checked);
             }
             store.erase(checked);
+            RemovalLog.erasedAddress(oldest);
         });
         outbox.wakeUp();
     }

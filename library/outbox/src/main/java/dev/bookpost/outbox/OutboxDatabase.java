@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.persistence.outbox.internal.ApplicationSchema;
 import dev.bookpost.persistence.outbox.internal.PostgresWriteCheck;
 import dev.bookpost.persistence.outbox.internal.SqlFirewall;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * @param schema on other databases than PostgreSQL, the prefix of the table names
  */
 @NullMarked
-record OutboxDatabase(DataSource dataSource, String schema) {
+record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChosen) {
 
     /** MySQL allows 64 characters in the name of a table or index. */
     private static final int MAX_PREFIX = 40;
@@ -44,13 +45,21 @@ record OutboxDatabase(DataSource dataSource, String schema) {
     /** The classes of jOOQ refer to each other, so two threads that initialize them can deadlock. */
     private static final Object LOADING_JOOQ = new Object();
 
-    /** @param name the database that holds the tables on MySQL and MariaDB, or their schema on H2 */
+    /** @param hasAnswered whether the database is known to be available, so that using the store will not hold up a start */
+    record Opened(LibraryStore store, boolean hasAnswered) {}
+
+    /** @param name the connection's database on MySQL and MariaDB, and otherwise its schema. Except on PostgreSQL, the tables are there */
     private record Detected(DatabaseKind kind, @Nullable String name) {
 
         String requireName() {
             require(name != null, "The outbox's connections have no current database. Add its name to the JDBC URL");
             return Objects.requireNonNull(name);
         }
+    }
+
+    /** Takes the option {@code schema}, or null if it is not set. */
+    static OutboxDatabase of(DataSource dataSource, @Nullable String schema) {
+        return new OutboxDatabase(dataSource, Objects.requireNonNullElse(schema, "bookpost"), schema != null);
     }
 
     boolean isMigrated() {
@@ -83,7 +92,7 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         return new FlywayException("Could not connect to the outbox's database: " + cause.getMessage(), cause);
     }
 
-    LibraryStore open(boolean migrate, @Nullable DataSource privileged, Preloading preloading) {
+    Opened open(boolean migrate, @Nullable DataSource privileged, Preloading preloading) {
         Detected database;
         try {
             database = detect();
@@ -96,10 +105,11 @@ record OutboxDatabase(DataSource dataSource, String schema) {
                     .warn("Starting without checking the database: {}", e.getMessage());
             // Every store needs much the same classes of jOOQ, and creating one does not connect.
             preloading.start(() -> store(new Detected(DatabaseKind.POSTGRESQL, null)));
-            return DeferredPort.store(
+            OperatorStore deferred = DeferredPort.store(
                     connection -> store(connection == null ? detect() : detectForCaller(connection)),
                     () -> {}, // starting must not wait for the database
                     this::ping);
+            return new Opened(deferred, false);
         }
         if (database.kind() != DatabaseKind.POSTGRESQL) {
             migrations(dataSource, database); // checks the names, which must not wait for the first call
@@ -107,7 +117,7 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         // Loading jOOQ is the longest step of a start, so the other steps use plain JDBC and run meanwhile.
         // If the loading fails, the first call fails with the cause.
         preloading.start(() -> store(database));
-        return outsideTransaction(() -> open(database, migrate, privileged));
+        return new Opened(outsideTransaction(() -> open(database, migrate, privileged)), true);
     }
 
     private LibraryStore open(Detected database, boolean migrate, @Nullable DataSource privileged) {
@@ -169,7 +179,11 @@ record OutboxDatabase(DataSource dataSource, String schema) {
             // Silences our relocated jOOQ, not the host's. It prints a banner, and warns about older databases.
             JooqLogger.globalThreshold(Log.Level.ERROR);
             return switch (database.kind()) {
-                case POSTGRESQL -> new JooqOutboxStore(dataSource, schema);
+                case POSTGRESQL ->
+                    new JooqOutboxStore(
+                            dataSource,
+                            schema,
+                            database.name() == null ? null : new ApplicationSchema(database.name(), isSchemaChosen));
                 case MYSQL -> new MysqlOutboxStore(dataSource, SQLDialect.MYSQL, database.requireName(), prefix());
                 case MARIADB -> new MysqlOutboxStore(dataSource, SQLDialect.MARIADB, database.requireName(), prefix());
                 case H2 -> new MysqlOutboxStore(dataSource, SQLDialect.H2, database.requireName(), prefix());
@@ -185,6 +199,10 @@ record OutboxDatabase(DataSource dataSource, String schema) {
     /** Asks the pool only if the caller's connection may have been switched away from the database in its URL. */
     private Detected detectForCaller(Connection connection) throws SQLException {
         Detected database = detect(connection);
+        if (database.kind() == DatabaseKind.POSTGRESQL) {
+            return new Detected(
+                    database.kind(), null); // the caller's schema may be a tenant's, and not the application's default
+        }
         boolean isMysql = database.kind() == DatabaseKind.MYSQL || database.kind() == DatabaseKind.MARIADB;
         String url = String.valueOf(connection.getMetaData().getURL()).replaceFirst("\\?.*", "");
         return isMysql && !url.endsWith("/" + database.name()) ? detect() : database;
@@ -203,8 +221,7 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         return new Detected(
                 kind,
                 switch (kind) {
-                    case POSTGRESQL -> null;
-                    case H2 -> connection.getSchema();
+                    case POSTGRESQL, H2 -> connection.getSchema();
                     case MYSQL, MARIADB -> currentDatabase(connection);
                 });
     }

@@ -50,21 +50,26 @@ final class OutboxHealth {
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             Environment environment = context.getEnvironment();
             return Switch.read(environment, "management.health.mail-outbox.enabled")
-                    .orElseGet(() -> Switch.read(environment, "management.health.defaults.enabled").orElse(true)
+                    .orElseGet(() -> Switch.read(environment, "management.health.defaults.enabled")
+                                    .orElse(true)
                             || isInGroup(environment));
         }
 
         private static boolean isInGroup(Environment environment) {
             return Binder.get(environment)
                     .bind("management.endpoint.health.group", Bindable.mapOf(String.class, Group.class))
-                    .orElseGet(Map::of).values().stream()
+                    .orElseGet(Map::of)
+                    .values()
+                    .stream()
                     .flatMap(group -> Stream.concat(group.include().stream(), group.exclude().stream()))
                     .anyMatch(name -> name.strip().equals("mailOutbox"));
         }
     }
 
     /** The members of a health group. */
-    record Group(@DefaultValue List<String> include, @DefaultValue List<String> exclude) {}
+    record Group(
+            @DefaultValue List<String> include,
+            @DefaultValue List<String> exclude) {}
 
     private OutboxHealth() {}
 
@@ -76,7 +81,6 @@ final class OutboxHealth {
         Boot3(ApplicationContext context) {
             check = new HealthCheck(context);
         }
-
 
         @Bean
         @Fallback
@@ -109,7 +113,6 @@ final class OutboxHealth {
         Boot4(ApplicationContext context) {
             check = new HealthCheck(context);
         }
-
 
         @Bean
         @Fallback

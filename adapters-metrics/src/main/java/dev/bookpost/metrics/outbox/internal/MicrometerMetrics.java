@@ -62,7 +62,9 @@ public final class MicrometerMetrics implements DispatchObserver {
                         "bookpost.last.poll.timestamp.seconds",
                         () -> Math.max(lastPoll.get(), runtime.lastIdlePoll().getEpochSecond()))
                 .register(registry);
-        Gauge.builder("bookpost.dispatcher.stalled", () -> read().filter(GaugeValues::isStalled).isPresent() ? 1 : 0)
+        Gauge.builder(
+                        "bookpost.dispatcher.stalled",
+                        () -> read().filter(GaugeValues::isStalled).isPresent() ? 1 : 0)
                 .register(registry);
         addGauge("bookpost.outbox.mails", Tags.of("state", "pending"), MailDesk.Stats::pending);
         addGauge("bookpost.outbox.mails", Tags.of("state", "due"), MailDesk.Stats::due);
@@ -72,7 +74,9 @@ public final class MicrometerMetrics implements DispatchObserver {
         addGauge("bookpost.outbox.oldest.due.seconds", Tags.empty(), MailDesk.Stats::oldestDueSeconds);
         Gauge.builder(
                         "bookpost.outbox.delayed",
-                        () -> read().flatMap(GaugeValues::delayed).map(now -> (double) now.count()).orElse(Double.NaN))
+                        () -> read().flatMap(GaugeValues::delayed)
+                                .map(now -> (double) now.count())
+                                .orElse(Double.NaN))
                 .register(registry);
         addGauge("bookpost.outbox.paused", Tags.empty(), now -> now.paused() ? 1 : 0);
         addGauge("bookpost.relay.up", Tags.empty(), now -> now.relay().state().isUp() ? 1 : 0);
@@ -80,7 +84,13 @@ public final class MicrometerMetrics implements DispatchObserver {
         addProviderGauges("primary", false);
         addProviderGauges("fallback", true);
         for (BounceType type : GaugeValues.BOUNCE_TYPES) {
-            Gauge.builder("bookpost.bounces", () -> read().map(now -> now.bounces().get(type)).map(Integer::doubleValue).orElse(Double.NaN)).tags("type", type.label()).register(registry);
+            Gauge.builder(
+                            "bookpost.bounces",
+                            () -> read().map(now -> now.bounces().get(type))
+                                    .map(Integer::doubleValue)
+                                    .orElse(Double.NaN))
+                    .tags("type", type.label())
+                    .register(registry);
         }
     }
 
@@ -93,7 +103,8 @@ public final class MicrometerMetrics implements DispatchObserver {
                 ProviderStatus::active);
         gauges.forEach((name, holds) -> Gauge.builder(
                         name,
-                        () -> read().stream().flatMap(now -> now.providers().stream())
+                        () -> read().stream()
+                                .flatMap(now -> now.providers().stream())
                                 .filter(status -> status.fallback() == isFallback)
                                 .mapToDouble(status -> holds.test(status) ? 1 : 0)
                                 .findFirst()
@@ -104,7 +115,11 @@ public final class MicrometerMetrics implements DispatchObserver {
 
     /** The value is NaN while the store cannot be read. */
     private void addGauge(String name, Tags tags, ToDoubleFunction<MailDesk.Stats> value) {
-        Gauge.builder(name, () -> read().map(GaugeValues::stats).map(value::applyAsDouble).orElse(Double.NaN))
+        Gauge.builder(
+                        name,
+                        () -> read().map(GaugeValues::stats)
+                                .map(value::applyAsDouble)
+                                .orElse(Double.NaN))
                 .tags(tags)
                 .register(registry);
     }

@@ -4,6 +4,8 @@ import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.ProblemRepository;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,8 +14,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.Field;
+import org.jooq.Record4;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
@@ -66,6 +71,16 @@ public final class StoreConventions {
         } catch (NumberFormatException e) {
             throw new InvalidCursorException(e);
         }
+    }
+
+    /** Takes rows that end with whether the email is set aside. Leaving those out in SQL would read all of them, whatever the limit. */
+    public static Collector<Record4<UUID, Reason, Instant, Boolean>, ?, List<ProblemRepository.Death>>
+            deathsNotSetAside() {
+        return Collectors.filtering(
+                row -> !row.value4(),
+                Collectors.mapping(
+                        row -> new ProblemRepository.Death(row.value1(), row.value2(), row.value3()),
+                        Collectors.toList()));
     }
 
     /** Combines the reports of the running dispatchers. */

@@ -1,14 +1,18 @@
 package dev.bookpost.application.outbox.internal;
 
 import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +28,14 @@ public record DispatchTransactions(OutboxTransactions store, RecipientLimit limi
     }
 
     @Override
-    public boolean renewReport(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
-        return store.renewReport(dispatcher, retryAt, extraLifetime);
+    public HeartbeatReply writeHeartbeat(
+            UUID dispatcher, DispatcherReport report, Consumer<OutboxRepository> otherWork) {
+        return store.writeHeartbeat(dispatcher, report, otherWork);
+    }
+
+    @Override
+    public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
+        return store.renewHeartbeat(dispatcher, retryAt, extraLifetime);
     }
 
     @Override

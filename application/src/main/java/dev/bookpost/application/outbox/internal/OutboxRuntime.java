@@ -12,11 +12,14 @@ import dev.bookpost.application.outbox.internal.OutboxAdapters.DispatcherRole;
 import dev.bookpost.application.outbox.internal.alerts.AlertChecks;
 import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.outbox.internal.alerts.FloodAlert;
+import dev.bookpost.application.outbox.internal.alerts.RestoreAlert;
 import dev.bookpost.application.outbox.internal.events.ReadBouncesUseCase;
 import dev.bookpost.application.outbox.internal.events.ReceiveEventsUseCase;
 import dev.bookpost.application.outbox.internal.events.RecordEventUseCase;
 import dev.bookpost.application.outbox.internal.events.WatchedMailbox;
 import dev.bookpost.application.outbox.internal.resend.KeptRetention;
+import dev.bookpost.application.outbox.internal.restore.CheckedTransactions;
+import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BusyRecipient;
@@ -72,6 +75,7 @@ public final class OutboxRuntime implements AutoCloseable {
 
     private final OutboxOptions options;
     private final OutboxStore store;
+    private final RestoreCheck restores;
     private final KeepPolicy keeping;
     private final OutboxTransactions transactions;
     private final InstantSource clock;
@@ -88,17 +92,25 @@ public final class OutboxRuntime implements AutoCloseable {
     private volatile List<Dispatcher> dispatchers = List.of();
 
     public OutboxRuntime(OutboxOptions options, OutboxStore store, InstantSource clock) {
-        this(options, store, clock, Set.of());
+        this(options, store, clock, Set.of(), RestoreCheck.of(store));
     }
 
     /** Takes the {@linkplain KeepPolicy#serviceKinds kinds} of the booking service's own emails that keep their contents. */
-    public OutboxRuntime(OutboxOptions options, OutboxStore store, InstantSource clock, Set<String> serviceKinds) {
+    public OutboxRuntime(
+            OutboxOptions options,
+            OutboxStore store,
+            InstantSource clock,
+            Set<String> serviceKinds,
+            RestoreCheck restores) {
+        this.restores = restores;
         this.options = options;
         this.store = store;
         this.clock = clock;
         keeping = KeepPolicy.of(options.keepContents(), options.retention(), serviceKinds);
-        transactions =
-                new DispatchTransactions(store, options.recipientLimit(), new ContentKeeper(keeping, System::nanoTime));
+        transactions = new DispatchTransactions(
+                new CheckedTransactions(store, restores),
+                options.recipientLimit(),
+                new ContentKeeper(keeping, System::nanoTime));
         drain = new Drain(store, clock);
         work = new WorkTracker(store, options.dispatching().poll());
         stats = new CachedStats<>(this::readStats, System::nanoTime);
@@ -145,6 +157,15 @@ public final class OutboxRuntime implements AutoCloseable {
         }
         dispatchers.forEach(Dispatcher::start);
         startPeriodicTasks(adapters, alerts, floods);
+        if (adapters.alerts() != null && store instanceof DeskTransactions desks) {
+            RestoreAlert restored = new RestoreAlert(desks, restores::restoredAt, store.alerts(), poster, clock);
+            running.every(CHECK_PERIOD, restored::isDue, restored::check);
+        }
+    }
+
+    /** Records a restore, if there has been one and this process can. Otherwise that is done before anything is sent. */
+    public void checkForRestore() {
+        restores.attempt();
     }
 
     private void startPeriodicTasks(OutboxAdapters adapters, AlertChecks alerts, FloodAlert floods) {
@@ -183,6 +204,7 @@ public final class OutboxRuntime implements AutoCloseable {
 
     /** Contents come first, because an erasure finds them through their history. */
     private void applyRetention(boolean sendsEmails) {
+        restores.require();
         try {
             if (store instanceof DeskTransactions desks) {
                 new KeptRetention(desks, keeping, options.retention()).run(sendsEmails);
@@ -194,7 +216,8 @@ public final class OutboxRuntime implements AutoCloseable {
 
     private AlertChecks newAlertChecks(OutboxAdapters adapters, DispatchObserver observer, AlertPoster poster) {
         // A process that only runs the console would take the events from the application that sends.
-        Runnable endExpired = adapters.providers().isEmpty() ? () -> {} : new ExpiredEmails(store, observer)::end;
+        Runnable endExpired =
+                adapters.providers().isEmpty() ? () -> {} : new ExpiredEmails(transactions, observer)::end;
         return new AlertChecks(store, this::isStalled, adapters.sendsAll(), poster, endExpired, poll(), clock);
     }
 
@@ -260,6 +283,7 @@ public final class OutboxRuntime implements AutoCloseable {
 
     /** Sends what is due on the calling thread, and returns how many emails were sent. It is meant for tests. */
     public int sendDue(Providers providers, DispatchObserver metrics) {
+        restores.doubt(); // it writes no heartbeat, which would read the operator's statement
         MailGateway gateway = providers.primary().gateway();
         return new SendDueUseCase(
                         transactions,
@@ -400,5 +424,6 @@ public final class OutboxRuntime implements AutoCloseable {
             running.close();
             drain.afterLastSend();
         }
+        restores.doubt(); // in case it is started again
     }
 }

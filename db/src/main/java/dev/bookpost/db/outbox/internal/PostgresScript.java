@@ -97,7 +97,8 @@ public final class PostgresScript {
         return script.header(HOW_TO_APPLY, grants(quoted))
                 + BEGINNING.formatted(quoted)
                 + (script.isFirst()
-                        ? CREATE_SCHEMA_AND_HISTORY.formatted(quoted, history, script.createHistory(history).indent(4))
+                        ? CREATE_SCHEMA_AND_HISTORY.formatted(
+                                quoted, history, script.createHistory(history).indent(4))
                         : VERSION_CHECK.formatted(history, script.isApplied(history, script.from()), script.tooOld()))
                 + script.migrations(migration -> UNLESS_APPLIED.formatted(
                         script.isApplied(history, migration.getVersion().getVersion()),

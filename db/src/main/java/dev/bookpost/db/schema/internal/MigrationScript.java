@@ -102,7 +102,8 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
 
     /** Returns a condition that is true if the history has this migration. */
     public String isApplied(String table, String version) {
-        return quoted("exists (select 1 from \"%s\" where \"version\" = '%s' and \"success\")".formatted(table, version));
+        return quoted(
+                "exists (select 1 from \"%s\" where \"version\" = '%s' and \"success\")".formatted(table, version));
     }
 
     /** Returns what to say if the database is older than the version that this script starts from. MySQL can show 64 characters. */
@@ -113,7 +114,8 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
     /** Returns the pending migrations. The function returns the SQL of one. */
     public String migrations(Function<MigrationInfo, String> sqlOf) {
         return pending.stream()
-                .map(migration -> "\n-- " + migration.getScript() + "\n\n" + sqlOf.apply(migration).strip() + "\n")
+                .map(migration -> "\n-- " + migration.getScript() + "\n\n"
+                        + sqlOf.apply(migration).strip() + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -240,7 +240,8 @@ public final class PrefixedMigrations {
                 + (script.isFirst() ? script.createHistory(history) : versionCheck(script, history))
                 + (isH2 ? "" : MYSQL_BEGINNING)
                 // These migrations are safe to repeat, so only the rows of the history are conditional.
-                + script.migrations(migration -> folder().read(migration.getScript()).replace("${prefix}", prefix))
+                + script.migrations(
+                        migration -> folder().read(migration.getScript()).replace("${prefix}", prefix))
                 + (isH2 ? "" : "\nstart transaction;\n")
                 + script.recordInHistory(history)
                 + (isH2 ? "" : MYSQL_END);

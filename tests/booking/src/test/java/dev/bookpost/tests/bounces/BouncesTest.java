@@ -92,7 +92,11 @@ class BouncesTest {
         assertThat(member.get("/bookings/" + booking).response().body())
                 .contains("the address does not exist", "/account#part-email");
         assertThat(OPERATOR.get("/console").response().body()).contains("Latest bounces", address);
-        Eventually.until(() -> Program.MONITOR.get("/metrics").response().body().lines()
+        Eventually.until(() -> Program.MONITOR
+                .get("/metrics")
+                .response()
+                .body()
+                .lines()
                 .anyMatch(line -> line.matches("bookpost_bounces.type=\"hard\". [1-9].*")));
 
         OPERATOR.send("DELETE", "/api/suppressions/" + address, "").expect(204);

@@ -7,6 +7,7 @@ import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
+import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
@@ -52,7 +53,8 @@ abstract class DeskFixture {
             new OutboxOptions.Builder().keepContents(Duration.ZERO).build(),
             store,
             Clock.systemUTC(),
-            StudioResends.KEPT_KINDS);
+            StudioResends.KEPT_KINDS,
+            RestoreCheck.of(store));
 
     @BeforeEach
     void startAfresh() {

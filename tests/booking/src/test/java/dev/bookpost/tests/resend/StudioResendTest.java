@@ -12,6 +12,7 @@ import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
+import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.BounceType;
@@ -56,8 +57,8 @@ class StudioResendTest {
 
     private final Instant midnight = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(5));
     private final JooqOutboxStore store = new JooqOutboxStore(STUDIO.pool, null);
-    private final OutboxRuntime runtime =
-            new OutboxRuntime(OutboxOptions.DEFAULT, store, Clock.systemUTC(), StudioResends.KEPT_KINDS);
+    private final OutboxRuntime runtime = new OutboxRuntime(
+            OutboxOptions.DEFAULT, store, Clock.systemUTC(), StudioResends.KEPT_KINDS, RestoreCheck.of(store));
     private final UUID room = STUDIO.resource("'capacity': 50, 'reminderLead': 'PT1H'");
     private final String member = addMember();
 

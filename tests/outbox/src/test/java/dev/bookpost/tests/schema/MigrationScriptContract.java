@@ -1,6 +1,5 @@
 package dev.bookpost.tests.schema;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.flyway.FlywayMigrationInitializer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -54,7 +54,9 @@ public abstract class MigrationScriptContract {
         ScriptDatabase database = new ScriptDatabase(load(format == CURRENT ? 0 : format), folder);
         databases.add(database);
         if (format == CURRENT) {
-            try (MailOutbox outbox = MailOutbox.builder(database.admin()).from("hello@shop.example").build();
+            try (MailOutbox outbox = MailOutbox.builder(database.admin())
+                            .from("hello@shop.example")
+                            .build();
                     Connection connection = Jdbc.begin(database.admin())) {
                 outbox.enqueue(connection, StoreFixture.welcome(StoreFixture.ANN));
                 connection.commit();
@@ -118,13 +120,19 @@ public abstract class MigrationScriptContract {
     @ParameterizedTest
     @ValueSource(ints = {0, 4, 9, 10, CURRENT})
     void the_script_for_an_empty_database_is_a_flyway_migration_for_any(int format) throws Exception {
-        assertSuits(0, format, (database, script) -> database.applicationsFlyway(script).migrate());
+        assertSuits(
+                0,
+                format,
+                (database, script) -> database.applicationsFlyway(script).migrate());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {9, CURRENT})
     void the_script_for_an_upgrade_suits_a_later_version(int format) throws Exception {
-        assertSuits(8, format, (database, script) -> database.applyWithClient(script).expect(0));
+        assertSuits(
+                8,
+                format,
+                (database, script) -> database.applyWithClient(script).expect(0));
     }
 
     private interface Tool {

@@ -97,7 +97,8 @@ public abstract class SpringHost extends HostApplication {
     static Health awaitHealth(ApplicationContext application) {
         HealthIndicator indicator = application.getBean("mailOutboxHealthIndicator", HealthIndicator.class);
         AtomicReference<Health> health = new AtomicReference<>();
-        Eventually.until(() -> !health.updateAndGet(earlier -> indicator.health()).getStatus().equals(Status.UNKNOWN));
+        Eventually.until(() ->
+                !health.updateAndGet(earlier -> indicator.health()).getStatus().equals(Status.UNKNOWN));
         return health.get();
     }
 

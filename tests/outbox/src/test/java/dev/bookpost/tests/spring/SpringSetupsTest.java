@@ -211,7 +211,8 @@ class SpringSetupsTest {
                                 .isOne();
                         SpringHost.awaitHealth(context);
                         HealthEndpoint endpoint = context.getBean(HealthEndpoint.class);
-                        Eventually.until(() -> endpoint.health().getStatus().getCode().equals(health));
+                        Eventually.until(
+                                () -> endpoint.health().getStatus().getCode().equals(health));
                         assertThat(endpoint.healthForPath("email").getStatus()).isEqualTo(Status.UP);
                     });
 

@@ -89,9 +89,7 @@ class SpringStarterTest extends HostApplication {
             assertThat(copy.sender()).isEqualTo("sales@shop.example");
             assertThat(copy.source()).contains("Cc: cc@mail.example", "Hello").doesNotContain("hidden");
         });
-        assertThat(SpringHost.awaitHealth(context)
-                        .toString())
-                .contains("UP", "dead=1");
+        assertThat(SpringHost.awaitHealth(context).toString()).contains("UP", "dead=1");
     }
 
     @Test

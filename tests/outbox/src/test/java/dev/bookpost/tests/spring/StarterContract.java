@@ -176,9 +176,7 @@ public abstract class StarterContract {
         }
 
         assertStored(1, 1);
-        assertThat(SpringHost.awaitHealth(context)
-                        .getStatus())
-                .isEqualTo(Status.UP);
+        assertThat(SpringHost.awaitHealth(context).getStatus()).isEqualTo(Status.UP);
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.bookpost.tests.operations.SupportContract;
 import dev.bookpost.tests.providers.ProviderContract;
 import dev.bookpost.tests.resend.DeletionSizeContract;
 import dev.bookpost.tests.resend.MixedLossesContract;
+import dev.bookpost.tests.restore.RestoreContract;
 import dev.bookpost.tests.schema.MigrationContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
@@ -69,6 +70,14 @@ class H2Test {
 
     @Nested
     class XaTransaction extends XaTransactionContract {
+        @Override
+        protected String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
+    class Restores extends RestoreContract {
         @Override
         protected String createDatabase() {
             return inMemory("");

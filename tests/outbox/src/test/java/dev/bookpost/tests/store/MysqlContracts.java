@@ -23,6 +23,7 @@ import dev.bookpost.tests.operations.SupportContract;
 import dev.bookpost.tests.providers.ProviderContract;
 import dev.bookpost.tests.resend.DeletionSizeContract;
 import dev.bookpost.tests.resend.MixedLossesContract;
+import dev.bookpost.tests.restore.RestoreContract;
 import dev.bookpost.tests.schema.MigrationContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
 import dev.bookpost.tests.schema.MigrationScriptContract;
@@ -94,6 +95,14 @@ abstract class MysqlContracts {
 
     @Nested
     class XaTransaction extends XaTransactionContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Restores extends RestoreContract {
         @Override
         protected String createDatabase() {
             return server().createDatabase();

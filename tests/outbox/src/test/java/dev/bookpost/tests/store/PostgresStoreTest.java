@@ -19,6 +19,7 @@ import dev.bookpost.tests.operations.IncidentContract;
 import dev.bookpost.tests.operations.LargeConsoleContract;
 import dev.bookpost.tests.operations.SupportContract;
 import dev.bookpost.tests.resend.MixedLossesContract;
+import dev.bookpost.tests.restore.RestoreContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
 import dev.bookpost.tests.schema.MigrationScriptContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
@@ -141,6 +142,14 @@ class PostgresStoreTest {
         @Override
         protected String createDatabase() {
             return TestDatabase.createEmpty("xa_transaction");
+        }
+    }
+
+    @Nested
+    class Restores extends RestoreContract {
+        @Override
+        protected String createDatabase() {
+            return Sql.emptyDatabase().url();
         }
     }
 

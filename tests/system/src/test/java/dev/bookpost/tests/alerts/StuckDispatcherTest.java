@@ -48,7 +48,8 @@ class StuckDispatcherTest {
                 Eventually.within(
                         Duration.ofMinutes(2), () -> webhook.requests.toString().contains("no progress"));
                 Eventually.until(() -> worker.get("/health/live").status() == 503);
-                Eventually.until(() -> worker.get("/metrics").response().body().contains("bookpost_dispatcher_stalled 1"));
+                Eventually.until(
+                        () -> worker.get("/metrics").response().body().contains("bookpost_dispatcher_stalled 1"));
                 Eventually.until(
                         () -> service.anonymous().get("/health/sending").status() == 503);
                 assertThat(service.anonymous()

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
+import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
 import dev.bookpost.http.outbox.internal.visit.Search;
 import dev.bookpost.http.outbox.internal.visit.Visit;
@@ -16,6 +17,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Requeues or discards many dead emails. */
@@ -29,11 +32,7 @@ record DeadActions(BulkForm form) {
         EmailQuery query = form.query();
         Instant before = form.before();
         SelectionSummary summary = new SelectionSummary(form);
-        select(query, before, true)
-                .forEach(
-                        visit.operations(),
-                        MOST_GROUPED,
-                        batch -> summary.add(batch.stream().map(this::itemOf).toList()));
+        select(query, before, true).forEach(visit.operations(), MOST_GROUPED, batch -> summary.add(itemsOf(batch)));
         DeadBatches.Plan plan = select(query, before, !sends).plan(visit.operations(), sends);
         BulkResult result = plan.result();
         if (sends && summary.emails() >= MOST_GROUPED) {
@@ -52,7 +51,7 @@ record DeadActions(BulkForm form) {
         return new BulkPage(
                         form,
                         form.text("", result.done() + summary.possibleArrivals() == 0 ? 0 : found),
-                        lines(result, found, summary),
+                        lines(query, result, found, summary),
                         button(result, summary)
                                 .map(button -> new BulkPage.Confirmation(fields, button))
                                 .orElse(null),
@@ -62,12 +61,18 @@ record DeadActions(BulkForm form) {
                 .render();
     }
 
-    private SelectionSummary.Item itemOf(TrackedMail email) {
-        return new SelectionSummary.Item(
-                email, form.visit().text(Words.keyOfDeath(List.of(email))), email.uncertain(), false);
+    private List<SelectionSummary.Item> itemsOf(List<TrackedMail> emails) {
+        Set<UUID> setAside = form.visit().operations().losses().setAsideAmong(emails);
+        return emails.stream()
+                .map(email -> new SelectionSummary.Item(
+                        email,
+                        form.visit().text(Words.keyOfDeath(email, setAside.contains(email.id()))),
+                        email.uncertain(),
+                        false))
+                .toList();
     }
 
-    private List<String> lines(BulkResult result, int found, SelectionSummary summary) {
+    private List<String> lines(EmailQuery query, BulkResult result, int found, SelectionSummary summary) {
         Visit visit = form.visit();
         List<String> lines = form.remarks(found);
         if (result.done() > 0) {
@@ -80,10 +85,20 @@ record DeadActions(BulkForm form) {
             }
         }
         result.skipped().forEach((why, emails) -> lines.add(visit.text("objection." + why + ".many", emails)));
+        if (leavesOutRestored()
+                && query.reason() == null
+                && visit.operations().losses().setAside().isPresent()) {
+            lines.add(visit.text("check.restored"));
+        }
         if (found > summary.emails()) {
             lines.add(visit.text("check.cut", summary.emails()));
         }
         return lines;
+    }
+
+    /** They are resent only if the operator has ticked them, or has chosen their reason. */
+    private boolean leavesOutRestored() {
+        return form.action().sends() && !form.isPicked() && Search.restored(form.visit()) != RestoreFilter.SET_ASIDE;
     }
 
     private boolean unblocks(BulkResult result) {
@@ -129,6 +144,7 @@ record DeadActions(BulkForm form) {
     private DeadBatches select(EmailQuery query, @Nullable Instant deadBefore, boolean takesUncertain) {
         return new DeadBatches(
                 new MailDesk.DeadFilter(query.filter(), query.ids(), query.reason(), deadBefore),
+                leavesOutRestored() ? RestoreFilter.OTHERS : Search.restored(form.visit()),
                 query.before(),
                 form.isPicked(),
                 form.subject(),

@@ -32,7 +32,7 @@ record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppre
         }
         keyForOutcome().map(words::text).ifPresent(lines::add);
         if (email.mail().state() == MailState.DEAD && email.mayHaveArrived()) {
-            lines.add(words.text("advice.uncertain"));
+            lines.add(words.text(email.isSetAside() ? "advice.restored" : "advice.uncertain"));
         }
         if (email.loss().isOpen() && email.mail().finishedAt() != null && !hasContents) {
             lines.add(words.text("advice.noContents"));
@@ -54,10 +54,12 @@ record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppre
         LossCause cause = email.cause();
         return switch (email.mail().state()) {
             case DEAD ->
-                Optional.of(
-                        Words.keyOfDeath(List.of(email.mail())).equals("reason.NO_SUCH_ADDRESS")
-                                ? "advice.HARD"
-                                : "advice.dead");
+                email.isSetAside()
+                        ? Optional.empty()
+                        : Optional.of(
+                                Words.keyOfDeath(List.of(email.mail())).equals("reason.NO_SUCH_ADDRESS")
+                                        ? "advice.HARD"
+                                        : "advice.dead");
             case EXPIRED -> Optional.of("advice.expired");
             case SENT -> cause == null ? keyForAccepted() : Optional.of(keyFor(cause));
             case DISCARDED ->

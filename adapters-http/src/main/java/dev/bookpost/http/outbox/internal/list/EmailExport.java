@@ -52,7 +52,7 @@ public final class EmailExport implements Iterator<byte[]> {
     public static ConsoleResponse download(Visit visit) {
         EmailQuery query = visit.operations()
                 .upToNow(SubjectSearch.narrow(visit, Search.inTab(visit, Search.query(visit, SearchText.of(visit)))));
-        if (visit.operations().count(query, MAX_ROWS + 1) > MAX_ROWS) {
+        if (visit.operations().count(query, Search.restored(visit), MAX_ROWS + 1) > MAX_ROWS) {
             throw ConsoleError.invalid("console.export.large");
         }
 
@@ -76,7 +76,8 @@ public final class EmailExport implements Iterator<byte[]> {
     @Override
     public byte[] next() {
         try {
-            Page<TrackedMail> batch = visit.operations().search(query, new Page.Request(cursor, BATCH));
+            Page<TrackedMail> batch =
+                    visit.operations().search(query, Search.restored(visit), new Page.Request(cursor, BATCH));
             Map<UUID, String> subjects = visit.subjectsOf(batch.items());
             cursor = batch.next();
             hasMore = cursor != null;

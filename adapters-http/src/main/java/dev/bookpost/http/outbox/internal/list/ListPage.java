@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
+import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
 import dev.bookpost.http.outbox.internal.bulk.BulkAction;
 import dev.bookpost.http.outbox.internal.bulk.BulkForm;
@@ -84,7 +85,7 @@ public record ListPage(
         UndeliveredList undelivered = operations.losses().undelivered(Instant.EPOCH);
         EmailQuery allUndelivered = LossSearch.among(query, LossFilter.ANY.idsIn(undelivered));
         EmailQuery inTab = tab == Tab.UNDELIVERED && !isByLoss(visit) ? allUndelivered : Search.inTab(visit, query);
-        Page<TrackedMail> found = operations.search(inTab, given.page(ROWS));
+        Page<TrackedMail> found = operations.search(inTab, Search.restored(visit), given.page(ROWS));
         return visit.page(
                 "list",
                 visit.text("console.mails"),
@@ -93,7 +94,7 @@ public record ListPage(
                         query,
                         text.hasExactMatch(visit) && ignoredField(visit).isEmpty(),
                         tab,
-                        counts(operations, query, tab, inTab, allUndelivered),
+                        counts(visit, query, tab, inTab, allUndelivered),
                         operations.withStatus(found.items()),
                         found.next(),
                         visit.host().names(found.items()),
@@ -103,7 +104,8 @@ public record ListPage(
     }
 
     private static Map<Tab, Integer> counts(
-            Operations operations, EmailQuery query, Tab open, EmailQuery inOpen, EmailQuery allUndelivered) {
+            Visit visit, EmailQuery query, Tab open, EmailQuery inOpen, EmailQuery allUndelivered) {
+        Operations operations = visit.operations();
         Map<Tab, Integer> counts = new EnumMap<>(Tab.class);
         if (query.reason() == null) {
             counts.putAll(operations.count(query));
@@ -112,7 +114,7 @@ public record ListPage(
                     operations.count(open == Tab.UNDELIVERED ? inOpen : allUndelivered, MailDesk.MOST_COUNTED));
         }
         if (!counts.containsKey(open) || (open == Tab.DEAD && inOpen.ids() != null)) {
-            counts.put(open, operations.count(inOpen, MailDesk.MOST_COUNTED));
+            counts.put(open, operations.count(inOpen, Search.restored(visit), MailDesk.MOST_COUNTED));
         }
         return counts;
     }
@@ -185,7 +187,9 @@ public record ListPage(
     /** Describes the filters that a link has set, because the form has no fields for them. */
     public List<String> linkedFilters() {
         List<String> filters = new ArrayList<>();
-        if (searched.reason() != null) {
+        if (Search.restored(visit) == RestoreFilter.SET_ASIDE) {
+            filters.add(visit.text("reason." + Search.RESTORED));
+        } else if (searched.reason() != null) {
             List<TrackedMail> dead = rows.stream().map(EmailStatus::mail).toList();
             filters.add(
                     visit.text(dead.isEmpty() ? Words.keyOfDeath(searched.reason(), 0, 0) : Words.keyOfDeath(dead)));
@@ -200,6 +204,17 @@ public record ListPage(
             }
         }
         return filters;
+    }
+
+    /** Returns the link that narrows the Dead tab to the emails that a restore has set aside, if there are any. */
+    public Optional<String> linkToRestored() {
+        return tab == Tab.DEAD && searched.reason() == null
+                ? visit.operations()
+                        .losses()
+                        .setAside()
+                        .map(restore ->
+                                visit.search().with("reason", Search.RESTORED).queryString())
+                : Optional.empty();
     }
 
     /** Returns the link that removes the {@link #linkedFilters}. */
@@ -285,8 +300,10 @@ public record ListPage(
      * Returns the failures that count toward the limit, plus the attempt that succeeded or crashed. It is empty for an email that was
      * given up, because that has failed for days without using its attempts.
      */
-    public static String countedAttempts(TrackedMail email) {
-        int attempts = email.attempts() + (email.state() == MailState.SENT || email.reason() == Reason.LOST ? 1 : 0);
+    public static String countedAttempts(EmailStatus status) {
+        TrackedMail email = status.mail();
+        boolean hasCrashed = email.reason() == Reason.LOST && !status.isSetAside();
+        int attempts = email.attempts() + (email.state() == MailState.SENT || hasCrashed ? 1 : 0);
         return email.reason() == Reason.GIVEN_UP ? "" : String.valueOf(attempts);
     }
 

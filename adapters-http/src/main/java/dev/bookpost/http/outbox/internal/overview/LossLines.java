@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.internal.health.Headline;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.health.OpenLosses;
+import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import dev.bookpost.http.outbox.internal.visit.LossSearch;
 import dev.bookpost.http.outbox.internal.visit.Search;
 import dev.bookpost.http.outbox.internal.visit.Visit;
@@ -75,6 +76,15 @@ public record LossLines(Visit visit, LossQueries.Summary summary) {
                 .flatMap(Optional::stream)
                 .filter(line -> line.emails() > 0)
                 .max(Comparator.comparingInt(Line::emails));
+    }
+
+    /** Returns the line for the emails that a restore has set aside. */
+    public Line restored(RestoreRepository.SetAside setAside) {
+        return line(
+                "flow.lost.dead",
+                setAside.emails(),
+                visit.text("reason." + Search.RESTORED),
+                link(Tab.DEAD, "reason", Search.RESTORED));
     }
 
     /** Says why the dead emails with this reason are dead. */

@@ -81,7 +81,7 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
 
     /** Whether emails are being sent through the primary provider, none is delayed, and no loss needs attention. */
     public boolean isAllWell() {
-        return headline().isAllWell();
+        return headline().isAllWell() && figures.setAside().isEmpty();
     }
 
     private Headline headline() {
@@ -100,7 +100,9 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
 
     /** Returns the loss that is the headline's largest text, unless a stop or a delay matters more. */
     public Optional<LossLines.Line> leadingLoss() {
-        return flow == MailFlow.FLOWING && !showsDelayed() ? losses().worst(headline()) : Optional.empty();
+        return flow == MailFlow.FLOWING && !showsDelayed()
+                ? figures.setAside().map(losses()::restored).or(() -> losses().worst(headline()))
+                : Optional.empty();
     }
 
     /** Returns the CSS class of the panel. */

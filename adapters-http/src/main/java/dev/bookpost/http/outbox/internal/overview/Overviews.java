@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.internal.health.Impact;
+import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import dev.bookpost.http.outbox.internal.visit.Visit;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +40,9 @@ public final class Overviews {
             DeadReplies deadReplies,
             int captures,
             Impact impact,
-            Optional<Instant> alertsFailingSince) {}
+            Optional<Instant> alertsFailingSince,
+            Optional<RestoreRepository.SetAside> setAside,
+            List<String> conflictingSchemas) {}
 
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable Figures shared;
@@ -75,6 +78,8 @@ public final class Overviews {
                 now.dead().isEmpty() ? new DeadReplies(List.of()) : DeadReplies.read(operations),
                 operations.recentCaptures(),
                 operations.impactOf(now.stats()),
-                visit.host().alerts().flatMap(AlertChannelCheck::failingSince));
+                visit.host().alerts().flatMap(AlertChannelCheck::failingSince),
+                operations.losses().setAside(),
+                operations.conflictingSchemas());
     }
 }

@@ -24,7 +24,10 @@ public record Outcome(String name, String tone, String icon, String detail) {
         LossCause cause = email.cause();
         if (mail.state() == MailState.DEAD) {
             return new Outcome(
-                    words.text("mail.state.DEAD"), "bad", "alert", words.text(Words.keyOfDeath(List.of(mail))));
+                    words.text("mail.state.DEAD"),
+                    "bad",
+                    "alert",
+                    words.text(Words.keyOfDeath(mail, email.isSetAside())));
         }
         if (mail.reason() == Reason.SUPPRESSED) {
             return new Outcome(words.text("outcome.skipped"), "bad", "x", words.text("reason.SUPPRESSED"));

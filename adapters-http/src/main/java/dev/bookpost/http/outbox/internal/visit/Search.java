@@ -9,6 +9,8 @@ import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
+import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -38,6 +40,9 @@ public record Search(Map<String, String> fields) {
             LossSearch.SINCE,
             "window",
             "cursor");
+
+    /** The value of {@code reason} for the emails that a restore has set aside. */
+    public static final String RESTORED = "RESTORED";
 
     private static final int LAST_YEAR = 9_999;
 
@@ -70,7 +75,19 @@ public record Search(Map<String, String> fields) {
         return EmailQuery.of(filter)
                 .among(text.ids())
                 .enqueuedBefore(time(visit, "until"))
-                .withReason(given.parse("reason", "console.reason.invalid", Reason::valueOf));
+                .withReason(given.parse(
+                        "reason",
+                        "console.reason.invalid",
+                        name -> name.equals(RESTORED) ? DetectedRestore.REASON : Reason.valueOf(name)));
+    }
+
+    /** Completes the {@link #query}. A restore's emails have the stored reason of a crashed sender's, but are listed apart. */
+    public static RestoreFilter restored(Visit visit) {
+        String reason = visit.parameters().first("reason");
+        if (reason.equals(RESTORED)) {
+            return RestoreFilter.SET_ASIDE;
+        }
+        return reason.equals(DetectedRestore.REASON.name()) ? RestoreFilter.OTHERS : RestoreFilter.ANY;
     }
 
     /** Limits a query to the chosen tab. */

@@ -63,7 +63,12 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
         return reason == RecipientLimit.REASON ? "reason.limit" : "reason." + reason;
     }
 
-    /** Like the other form, for at least one email. They all have the same reason. */
+    /** Returns the key that says why this email is dead. */
+    public static String keyOfDeath(TrackedMail dead, boolean isSetAside) {
+        return isSetAside ? "reason." + Search.RESTORED : keyOfDeath(List.of(dead));
+    }
+
+    /** Like the first form, for at least one email. They all have the same reason. */
     public static String keyOfDeath(List<TrackedMail> dead) {
         if (dead.stream().allMatch(Words::wasRefusedByProvidersList)) {
             return "cause.LISTED";

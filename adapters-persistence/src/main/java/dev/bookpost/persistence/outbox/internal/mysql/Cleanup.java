@@ -28,10 +28,10 @@ record Cleanup(DSLContext db, Instant before) {
 
     /** Returns the limit if there may be more to do. Locked emails count too, unless nothing else was left in their batch. */
     int apply(int limit) {
-        for (TableField<?, Instant> seenAt :
-                List.of(DISPATCHER.SEEN_AT, MAILBOX_FAILURE.SEEN_AT, PROVIDER.SEEN_AT, ACT.ACTED_AT)) {
+        for (TableField<?, Instant> seenAt : List.of(MAILBOX_FAILURE.SEEN_AT, PROVIDER.SEEN_AT, ACT.ACTED_AT)) {
             Sql.deleteFew(db, requireNonNull(seenAt.getTable()), seenAt.lt(before));
         }
+        Sql.deleteFew(db, DISPATCHER, MysqlHeartbeats.HEARTBEATS.isObsolete(db, before));
         Sql.deleteFew(db, CAPTURE, CAPTURE.CAPTURED_AT.lt(before));
         Sql.delete(db, DELIVERY.EMAIL_ID, orphanedDeliveries(limit));
         List<UUID> dead = findOld(Lane.DEAD, limit);

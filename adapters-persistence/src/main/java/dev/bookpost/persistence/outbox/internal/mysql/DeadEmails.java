@@ -41,7 +41,7 @@ record DeadEmails(DSLContext db) {
                 .sorted(Comparator.comparingLong(RequeueRule.Facts::seq))
                 .limit(limit)
                 .toList();
-        return RequeueRule.judge(found, filter, new MysqlLossRepository(db), this::followedOnlyByStopped);
+        return RequeueRule.judge(found, filter, new MysqlMailDesk(db), this::followedOnlyByStopped);
     }
 
     private Set<UUID> followedOnlyByStopped(List<UUID> ids) {

@@ -58,11 +58,11 @@ record EmailSearch(DSLContext db, EmailQuery query) {
                 .toList();
     }
 
-    int count(int limit) {
+    int count(Condition also, int limit) {
         String index = requireNonNullElse(indexOfFilter(), isCountedByKind() ? "by_kind" : "by_lane");
         return db.fetchCount(DSL.select(EMAIL.SEQ)
                 .from(Sql.forceIndex(db, EMAIL, index))
-                .where(matches())
+                .where(matches(), also)
                 .limit(limit));
     }
 
@@ -81,7 +81,7 @@ record EmailSearch(DSLContext db, EmailQuery query) {
     }
 
     private boolean isFew(@Nullable Set<MailState> inStates, MailDesk.Filter matching) {
-        return new EmailSearch(db, EmailQuery.of(matching).in(inStates)).count(MailDesk.MOST_COUNTED)
+        return new EmailSearch(db, EmailQuery.of(matching).in(inStates)).count(DSL.noCondition(), MailDesk.MOST_COUNTED)
                 < MailDesk.MOST_COUNTED;
     }
 

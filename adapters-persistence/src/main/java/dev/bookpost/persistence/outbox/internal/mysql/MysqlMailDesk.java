@@ -26,6 +26,8 @@ import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
+import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.KeyRanges;
@@ -57,9 +59,15 @@ record MysqlMailDesk(DSLContext db) implements MailDesk, InternalDesk {
 
     @Override
     public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
+        return search(query, RestoreFilter.ANY, page);
+    }
+
+    @Override
+    public Page<TrackedMail> search(EmailQuery query, RestoreFilter restored, Page.Request page) {
         Condition isOlder =
                 page.after() == null ? DSL.noCondition() : EMAIL.SEQ.lt(StoreConventions.parseCursor(page.after()));
-        List<UUID> ids = new EmailSearch(db, query).first(isOlder, SortOrder.DESC, page.limit() + 1);
+        List<UUID> ids = new EmailSearch(db, query)
+                .first(isOlder.and(MysqlRestoreRepository.matches(restored)), SortOrder.DESC, page.limit() + 1);
         return Page.of(new TrackedEmails(db).withIds(ids).reversed(), page, mail -> String.valueOf(mail.seq()));
     }
 
@@ -70,7 +78,12 @@ record MysqlMailDesk(DSLContext db) implements MailDesk, InternalDesk {
 
     @Override
     public int count(EmailQuery query, int limit) {
-        return new EmailSearch(db, query).count(limit);
+        return count(query, RestoreFilter.ANY, limit);
+    }
+
+    @Override
+    public int count(EmailQuery query, RestoreFilter restored, int limit) {
+        return new EmailSearch(db, query).count(MysqlRestoreRepository.matches(restored), limit);
     }
 
     @Override
@@ -257,6 +270,17 @@ record MysqlMailDesk(DSLContext db) implements MailDesk, InternalDesk {
     @Override
     public LossRepository losses() {
         return new MysqlLossRepository(db);
+    }
+
+    @Override
+    public RestoreRepository restores() {
+        return new MysqlRestoreRepository(db);
+    }
+
+    /** The tables are in the connection's own database or schema, so no other application shares them by accident. */
+    @Override
+    public List<String> conflictingSchemas() {
+        return List.of();
     }
 
     @Override

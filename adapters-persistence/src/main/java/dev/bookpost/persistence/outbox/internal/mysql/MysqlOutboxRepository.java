@@ -1,7 +1,5 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
-import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
-import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DISPATCHER;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
 import dev.bookpost.domain.outbox.ClaimLimits;
@@ -25,7 +23,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
-import org.jooq.Field;
 import org.jooq.Record2;
 import org.jooq.SelectConditionStep;
 import org.jooq.impl.DSL;
@@ -158,31 +155,6 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
 
     @Override
     public @Nullable Instant report(UUID dispatcher, DispatcherReport report) {
-        RelayState relay = report.state();
-        Map<Field<?>, Field<?>> figures = Map.of(
-                DISPATCHER.LAST_ERROR, DSL.val(report.lastError(), DISPATCHER.LAST_ERROR),
-                DISPATCHER.SENDS_PER_SECOND, DSL.val(report.sendsPerSecond()),
-                DISPATCHER.SLOW_SENDS, DSL.val(report.slowSends()));
-        int updated = db.update(DISPATCHER) // MySQL assigns from left to right, so the state comes after its use
-                .set(
-                        DISPATCHER.RELAY_SINCE,
-                        DSL.when(DISPATCHER.RELAY_STATE.eq(relay.name()), DISPATCHER.RELAY_SINCE)
-                                .else_(Sql.NOW))
-                .set(DISPATCHER.RELAY_STATE, relay.name())
-                .set(figures)
-                .set(DISPATCHER.SEEN_AT, Sql.NOW)
-                .where(DISPATCHER.ID.eq(dispatcher))
-                .execute();
-        if (updated == 0) {
-            Sql.insertIfAbsent(
-                    db.insertInto(DISPATCHER)
-                            .set(DISPATCHER.ID, dispatcher)
-                            .set(DISPATCHER.RELAY_STATE, relay.name())
-                            .set(DISPATCHER.RELAY_SINCE, Sql.NOW)
-                            .set(figures)
-                            .set(DISPATCHER.SEEN_AT, Sql.NOW),
-                    DISPATCHER.ID);
-        }
-        return db.fetchValue(CONTROL.RETRY_AT);
+        return MysqlHeartbeats.write(db, dispatcher, report).retryAt();
     }
 }

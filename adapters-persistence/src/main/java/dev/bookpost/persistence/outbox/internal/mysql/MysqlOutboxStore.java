@@ -1,15 +1,13 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CAPTURE;
-import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
-import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DISPATCHER;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
-import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.PROVIDER;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.TALLY;
 
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -18,13 +16,14 @@ import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
 import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
 import dev.bookpost.persistence.outbox.internal.Autocommit;
 import dev.bookpost.persistence.outbox.internal.FloodQueries;
+import dev.bookpost.persistence.outbox.internal.Heartbeats;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.JooqTally;
-import dev.bookpost.persistence.outbox.internal.ReportRenewal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -34,6 +33,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.DSLContext;
@@ -67,13 +67,6 @@ public final class MysqlOutboxStore implements OperatorStore {
             CAPTURE.MESSAGE,
             EMAIL.ID,
             Sql.NOW);
-
-    private static final ReportRenewal RENEWAL = new ReportRenewal(
-            new ReportRenewal.Reports(DISPATCHER.ID, DISPATCHER.SEEN_AT),
-            new ReportRenewal.Reports(PROVIDER.DISPATCHER, PROVIDER.SEEN_AT),
-            PROVIDER.STATE,
-            CONTROL.RETRY_AT,
-            Sql::after);
 
     private static final int SECOND_CONNECTION_SECONDS = 3;
 
@@ -179,9 +172,24 @@ public final class MysqlOutboxStore implements OperatorStore {
 
     @Override
     public boolean renewReport(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
+        return renewHeartbeat(dispatcher, retryAt, extraLifetime).isPresent();
+    }
+
+    @Override
+    public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
         return Autocommit.call(
                 transactions.dataSource(),
-                connection -> RENEWAL.renew(transactions.on(connection), dispatcher, retryAt, extraLifetime));
+                connection -> MysqlHeartbeats.HEARTBEATS.renew(
+                        transactions.on(connection), dispatcher, retryAt, extraLifetime, Heartbeats.NO_OTHER_SCHEMA));
+    }
+
+    @Override
+    public HeartbeatReply writeHeartbeat(
+            UUID dispatcher, DispatcherReport report, Consumer<OutboxRepository> otherWork) {
+        return transactions.call(db -> {
+            otherWork.accept(new MysqlOutboxRepository(db));
+            return MysqlHeartbeats.write(db, dispatcher, report);
+        });
     }
 
     @Override

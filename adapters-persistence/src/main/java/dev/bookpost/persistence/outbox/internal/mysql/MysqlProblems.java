@@ -18,6 +18,7 @@ import dev.bookpost.domain.outbox.internal.health.DelayRule;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,12 +46,16 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
 
     @Override
     public List<Death> deadAfter(Instant time) {
-        return db.select(EMAIL.ID, EMAIL.REASON.convertFrom(Reason::valueOf), EMAIL.NEXT_ATTEMPT_AT)
+        return db.select(
+                        EMAIL.ID,
+                        EMAIL.REASON.convertFrom(Reason::valueOf),
+                        EMAIL.NEXT_ATTEMPT_AT,
+                        DSL.field(MysqlRestoreRepository.IS_SET_ASIDE))
                 .from(Lane.index(db))
                 .where(Lane.DEAD.hasEmail(), EMAIL.NEXT_ATTEMPT_AT.gt(time))
                 .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
                 .limit(MailDesk.MOST_COUNTED)
-                .fetch(Records.mapping(Death::new));
+                .collect(StoreConventions.deathsNotSetAside());
     }
 
     @Override

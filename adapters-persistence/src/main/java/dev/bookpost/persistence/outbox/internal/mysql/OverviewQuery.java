@@ -55,13 +55,14 @@ record OverviewQuery(DSLContext db, Instant now) {
             @Nullable Instant failingSince,
             @Nullable Instant publishedAt) {}
 
-    private record Dead(UUID id, String reason, Instant diedAt) {}
+    private record Dead(UUID id, String reason, Instant diedAt, boolean isSetAside) {}
 
     Overview run(Instant since) {
         List<Queued> queued = Stream.of(Lane.URGENT, Lane.BULK, Lane.SENDING)
                 .flatMap(lane -> front(lane).stream())
                 .toList();
-        List<Dead> dead = db.select(EMAIL.ID, EMAIL.REASON, EMAIL.NEXT_ATTEMPT_AT)
+        List<Dead> dead = db.select(
+                        EMAIL.ID, EMAIL.REASON, EMAIL.NEXT_ATTEMPT_AT, DSL.field(MysqlRestoreRepository.IS_SET_ASIDE))
                 .from(Lane.index(db))
                 .where(Lane.DEAD.hasEmail())
                 .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
@@ -160,7 +161,11 @@ record OverviewQuery(DSLContext db, Instant now) {
 
     /** Takes the emails that died last first. */
     private List<DeadGroup> deadGroups(List<Dead> dead) {
-        return dead.stream().collect(Collectors.groupingBy(Dead::reason)).values().stream()
+        return dead.stream()
+                .filter(email -> !email.isSetAside())
+                .collect(Collectors.groupingBy(Dead::reason))
+                .values()
+                .stream()
                 .map(alike -> new DeadGroup(
                         Reason.valueOf(alike.getFirst().reason()),
                         alike.size(),

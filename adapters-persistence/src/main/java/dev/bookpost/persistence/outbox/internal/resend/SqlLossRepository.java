@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
+import dev.bookpost.persistence.outbox.internal.Savepoints;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;

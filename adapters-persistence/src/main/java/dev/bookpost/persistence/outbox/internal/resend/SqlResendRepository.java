@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository.Shortened;
 import dev.bookpost.domain.outbox.internal.resend.StoredContents;
+import dev.bookpost.persistence.outbox.internal.Savepoints;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;

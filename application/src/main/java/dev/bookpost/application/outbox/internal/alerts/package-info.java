@@ -70,6 +70,12 @@
  *     <td>{@code captured, captured:up-to}</td>
  *     <td>Hourly</td>
  *   </tr>
+ *   <tr>
+ *     <td>{@code RestoreAlert}</td>
+ *     <td>A restore has been recorded</td>
+ *     <td>{@code restored, restored:announced}</td>
+ *     <td>Once for each</td>
+ *   </tr>
  * </table>
  */
 package dev.bookpost.application.outbox.internal.alerts;

@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Requeues or discards many dead emails. They are read in short transactions, so that a million of them are neither locked for
  * long nor held in memory.
  *
+ * @param restored only the console chooses by this, and so can requeue the emails that a restore has set aside
  * @param enqueuedBefore null for any time
  * @param isPicked whether an operator chose each email. Ids alone do not show that, because a command's limit sets them too
  * @param subject null for any
@@ -39,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record DeadBatches(
         DeadFilter filter,
+        RestoreFilter restored,
         @Nullable Instant enqueuedBefore,
         boolean isPicked,
         @Nullable SubjectFilter subject,
@@ -46,7 +50,7 @@ public record DeadBatches(
         boolean takesUncertain) {
     /** Selects emails by their conditions. */
     public DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore) {
-        this(filter, enqueuedBefore, false, null, Long.MAX_VALUE, true);
+        this(filter, RestoreFilter.ANY, enqueuedBefore, false, null, Long.MAX_VALUE, true);
     }
 
     /**
@@ -145,8 +149,8 @@ public record DeadBatches(
         long lastSeq = 0;
         while (matched < limit) {
             long after = lastSeq;
-            int size =
-                    subject != null || !takesUncertain ? Operations.BATCH : Math.min(Operations.BATCH, limit - matched);
+            boolean dropsSome = subject != null || !takesUncertain || restored != RestoreFilter.ANY;
+            int size = dropsSome ? Operations.BATCH : Math.min(Operations.BATCH, limit - matched);
             List<DeadMail> batch = transactions.manage(desk -> desk.findDead(filter, after, size));
             SequencedMap<UUID, ActionResult> results = transactions.manage(desk -> judge(desk, batch, requeues));
             while (results.size() > limit - matched) {
@@ -169,7 +173,11 @@ public record DeadBatches(
         emails.forEach(mail -> results.put(mail.id(), ActionResult.DONE));
         List<UUID> ids = List.copyOf(results.keySet());
         if (requeues) {
-            results.putAll(RequeueRule.skippedInBulk(desk, emails, filter, isPicked));
+            results.putAll(RequeueRule.skippedInBulk(desk, emails, filter, restored, isPicked));
+        }
+        if (restored != RestoreFilter.ANY) {
+            Set<UUID> setAside = desk.internal().restores().setAsideAmong(ids);
+            results.keySet().removeIf(id -> !restored.matches(setAside.contains(id)));
         }
         if (enqueuedBefore != null) {
             MailDesk.Filter tooLate = new MailDesk.Filter(null, null, null, enqueuedBefore);

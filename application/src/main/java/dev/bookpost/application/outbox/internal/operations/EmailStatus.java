@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param delivery null if nothing is known, which is usual for an email that was sent over SMTP
  * @param loss whether it is undelivered, and what has been done about that
+ * @param isSetAside whether it is dead because the database was restored
  */
 @NullMarked
-public record EmailStatus(TrackedMail mail, @Nullable Delivery delivery, LossStatus loss) {
+public record EmailStatus(TrackedMail mail, @Nullable Delivery delivery, LossStatus loss, boolean isSetAside) {
 
     public EmailStatus(TrackedMail mail, @Nullable Delivery delivery) {
-        this(mail, delivery, LossStatus.NONE);
+        this(mail, delivery, LossStatus.NONE, false);
     }
 
     /** Whether it does not count as sent, although its recipient may have it. */

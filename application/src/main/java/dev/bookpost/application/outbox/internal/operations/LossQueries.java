@@ -9,6 +9,8 @@ import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.health.OpenLosses;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
+import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
+import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.time.Instant;
 import java.util.List;
@@ -53,6 +55,24 @@ public record LossQueries(DeskTransactions transactions) {
                         .map(ProblemRepository.Death::id)
                         .toList(),
                 List.of());
+    }
+
+    /** Returns the latest restore, if any emails are still set aside. */
+    public Optional<RestoreRepository.SetAside> setAside() {
+        return transactions
+                .manage(desk -> desk.internal().restores().setAside())
+                .filter(restore -> restore.emails() > 0);
+    }
+
+    /** Returns those of the emails that a restore has set aside. */
+    public Set<UUID> setAsideAmong(List<TrackedMail> emails) {
+        List<UUID> ids = emails.stream()
+                .filter(email -> email.reason() == DetectedRestore.REASON)
+                .map(TrackedMail::id)
+                .toList();
+        return ids.isEmpty()
+                ? Set.of()
+                : transactions.manage(desk -> desk.internal().restores().setAsideAmong(ids));
     }
 
     /** Returns why the email cannot be requeued, if it is dead and cannot. */

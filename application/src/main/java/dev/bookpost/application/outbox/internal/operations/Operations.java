@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox.internal.operations;
 
+import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.DelayedEmails;
@@ -24,6 +25,7 @@ import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.health.Impact;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
+import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,7 +104,27 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** Returns the matching emails, newest first. */
     public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
-        return transactions.manage(desk -> desk.search(query, page)).map(this::masked);
+        return search(query, RestoreFilter.ANY, page);
+    }
+
+    /** Also chooses by whether a restore has set an email aside. */
+    public Page<TrackedMail> search(EmailQuery query, RestoreFilter restored, Page.Request page) {
+        return transactions.manage(desk -> desk.search(query, restored, page)).map(this::masked);
+    }
+
+    /** Returns the id of the oldest email to an address. */
+    public Optional<UUID> oldestTo(EmailAddress address) {
+        Filter filter = new Filter(null, List.of(address.value()), null, null);
+        Optional<UUID> oldest = Optional.empty();
+        String cursor = null;
+        do {
+            Page<TrackedMail> page = list(null, filter, new Page.Request(cursor, BATCH));
+            oldest = page.items().isEmpty()
+                    ? oldest
+                    : Optional.of(page.items().getLast().id());
+            cursor = page.next();
+        } while (cursor != null);
+        return oldest;
     }
 
     /** Returns the ids of the emails that have this id at their provider. */
@@ -115,7 +137,12 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** Counts the matching emails, up to the limit. */
     public int count(EmailQuery query, int limit) {
-        return transactions.manage(desk -> desk.count(query, limit));
+        return count(query, RestoreFilter.ANY, limit);
+    }
+
+    /** Also chooses by whether a restore has set an email aside. */
+    public int count(EmailQuery query, RestoreFilter restored, int limit) {
+        return transactions.manage(desk -> desk.count(query, restored, limit));
     }
 
     /** Counts up to {@link MailDesk#MOST_COUNTED} emails for each tab. */
@@ -206,6 +233,11 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return transactions.manage(MailDesk::delayed);
     }
 
+    /** Returns the default schemas of applications that probably share this outbox by accident. */
+    public List<String> conflictingSchemas() {
+        return transactions.manage(desk -> desk.internal().conflictingSchemas());
+    }
+
     /** Returns the queries for emails that were lost. */
     public LossQueries losses() {
         return new LossQueries(transactions);
@@ -229,9 +261,13 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         List<UUID> ids = mails.stream().map(TrackedMail::id).toList();
         Map<UUID, Delivery> records = deliveries(ids);
         Map<UUID, LossStatus> losses = losses().statusOf(ids);
+        Set<UUID> setAside = losses().setAsideAmong(mails);
         return mails.stream()
-                .map(mail ->
-                        new EmailStatus(mail, records.get(mail.id()), losses.getOrDefault(mail.id(), LossStatus.NONE)))
+                .map(mail -> new EmailStatus(
+                        mail,
+                        records.get(mail.id()),
+                        losses.getOrDefault(mail.id(), LossStatus.NONE),
+                        setAside.contains(mail.id())))
                 .toList();
     }
 
@@ -349,6 +385,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         ActionResult result = change(
                 desk -> RequeueRule.resultOf(desk, id, desk.discard(List.of(id), UUID.randomUUID(), operator.name())));
         if (result == ActionResult.DONE) {
+            RemovalLog.discarded(List.of(id), 1);
             onDiscard.accept(id);
         }
         return result;
@@ -373,7 +410,9 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     int discard(List<UUID> ids, ToIntBiFunction<MailDesk, List<UUID>> action) {
         int discarded = 0;
         for (List<UUID> portion : transactions.manage(desk -> desk.internal().inPortions(ids))) {
-            discarded += change(desk -> action.applyAsInt(desk, portion));
+            int changed = change(desk -> action.applyAsInt(desk, portion));
+            RemovalLog.discarded(portion, changed);
+            discarded += changed;
             portion.forEach(onDiscard);
         }
         return discarded;

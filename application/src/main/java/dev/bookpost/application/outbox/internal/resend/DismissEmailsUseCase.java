@@ -2,6 +2,7 @@ package dev.bookpost.application.outbox.internal.resend;
 
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -26,6 +27,8 @@ public record DismissEmailsUseCase(DeskTransactions transactions, Operator opera
     /** Keeps the action's transactions short. */
     private static final int BATCH = 100;
 
+    private record Batch(List<UUID> dismissed, int found) {}
+
     /** Returns it for the same operator and outbox. */
     public static DismissEmailsUseCase of(Operations operations) {
         return new DismissEmailsUseCase(operations.transactions(), operations.operator());
@@ -45,16 +48,17 @@ public record DismissEmailsUseCase(DeskTransactions transactions, Operator opera
         operator.requireMayChange();
         UUID entry = UUID.randomUUID();
         List<LossReport> batches = new ArrayList<>();
-        selection.forEachOldestFirst(
-                transactions,
-                BATCH,
-                ids -> batches.add(transactions.manage(desk -> dismiss(desk, selection, ids, entry))));
+        selection.forEachOldestFirst(transactions, BATCH, ids -> {
+            Batch batch = transactions.manage(desk -> dismiss(desk, selection, ids, entry));
+            RemovalLog.dismissed(batch.dismissed());
+            batches.add(reportOf(batch.dismissed().size(), batch.found()));
+        });
         int done = batches.stream().mapToInt(LossReport::done).sum();
         return reportOf(done, batches.stream().mapToInt(LossReport::found).sum());
     }
 
     /** The locks make an operator who is resending the same emails either wait, or finish first. */
-    private LossReport dismiss(MailDesk desk, LossSelection selection, List<UUID> ids, UUID entry) {
+    private Batch dismiss(MailDesk desk, LossSelection selection, List<UUID> ids, UUID entry) {
         ResendRepository store = desk.internal().resends().orElseThrow();
         Set<UUID> locked = store.lock(ids);
         List<LossSelection.Selected> open = selection.matching(desk, ids);
@@ -66,7 +70,7 @@ public record DismissEmailsUseCase(DeskTransactions transactions, Operator opera
             desk.internal().losses().dismiss(finished);
             store.log(entry, operator.name(), LoggedAction.DISMISSED, finished.size());
         }
-        return reportOf(finished.size(), open.size());
+        return new Batch(finished, open.size());
     }
 
     /** A bounce can arrive before its email has finished. */

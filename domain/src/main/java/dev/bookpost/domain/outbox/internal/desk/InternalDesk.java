@@ -3,6 +3,7 @@ package dev.bookpost.domain.outbox.internal.desk;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,6 +23,14 @@ public interface InternalDesk {
     SuppressionRepository suppressions();
 
     LossRepository losses();
+
+    RestoreRepository restores();
+
+    /**
+     * Returns the default schemas of the running processes, if they differ and one of them has not set {@code schema}. Two
+     * applications then probably share this outbox by accident.
+     */
+    List<String> conflictingSchemas();
 
     /** Returns the kept contents and copies. Only the built-in stores have them. */
     Optional<ResendRepository> resends();

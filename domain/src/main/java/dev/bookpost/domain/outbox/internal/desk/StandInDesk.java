@@ -6,6 +6,9 @@ import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
+import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
+import dev.bookpost.domain.outbox.internal.restore.RestoreSigns;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -14,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Answers for someone else's store, which has only the released methods of {@link MailDesk}. It knows of no losses or copies. */
-public record StandInDesk() implements InternalDesk, SuppressionRepository, LossRepository {
+/** Answers for someone else's store, which has only the released methods of {@link MailDesk}. It knows of no losses, copies or restores. */
+public record StandInDesk() implements InternalDesk, SuppressionRepository, LossRepository, RestoreRepository {
 
     @Override
     public List<UUID> withEndedLease() {
@@ -83,5 +86,43 @@ public record StandInDesk() implements InternalDesk, SuppressionRepository, Loss
     @Override
     public void dismiss(Collection<UUID> ids) {
         throw new UnsupportedOperationException("This store has no losses to dismiss");
+    }
+
+    @Override
+    public RestoreRepository restores() {
+        return this;
+    }
+
+    @Override
+    public List<String> conflictingSchemas() {
+        return List.of();
+    }
+
+    @Override
+    public RestoreSigns signs() {
+        return RestoreSigns.NONE;
+    }
+
+    @Override
+    public void lock() {} // there is no restore to record
+
+    @Override
+    public int record(DetectedRestore restore) {
+        throw new UnsupportedOperationException("This store cannot record a restore");
+    }
+
+    @Override
+    public Optional<SetAside> setAside() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Set<UUID> setAsideAmong(List<UUID> ids) {
+        return Set.of();
+    }
+
+    @Override
+    public Map<String, Long> lastReplacingIn(Set<String> groups) {
+        return Map.of();
     }
 }

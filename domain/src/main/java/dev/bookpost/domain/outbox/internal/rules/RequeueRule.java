@@ -1,12 +1,16 @@
 package dev.bookpost.domain.outbox.internal.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.MailDesk.Objection;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.resend.LossRepository;
+import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
+import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
+import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Suppose that an operator queues two copies of Ann's bounced receipt. The second is sent, and then the first dies. Requeueing
  * it would give Ann two receipts, so it is superseded. So is a confirmation that died before the cancellation in its group was
  * enqueued. An email is also refused if it has expired, or if its address is suppressed.
+ *
+ * <p>A restore sets aside a whole group, and leaves next week's reminder queued. Neither has replaced the group's first email, so an email
+ * that is set aside is superseded only by one that may really have reached its recipient instead.
  */
 @NullMarked
 public final class RequeueRule {
@@ -56,13 +64,17 @@ public final class RequeueRule {
     public static List<DeadMail> judge(
             List<Facts> emails,
             DeadFilter filter,
-            LossRepository losses,
+            InternalDesk desk,
             Function<List<UUID>, Set<UUID>> followedOnlyByStopped) {
         List<UUID> followed =
                 emails.stream().filter(Facts::hasLaterEmail).map(Facts::id).toList();
         Set<UUID> superseded = new HashSet<>(followed);
         superseded.removeAll(followedOnlyByStopped.apply(followed));
-        superseded.addAll(losses.repairedAmong(emails.stream().map(Facts::id).toList()));
+        emails.stream().filter(email -> hasLeftGroup(email.group())).forEach(email -> superseded.add(email.id()));
+        superseded.removeAll(setAsideAndNotReplaced(
+                emails.stream().filter(email -> superseded.contains(email.id())).toList(), desk.restores()));
+        superseded.addAll(
+                desk.losses().repairedAmong(emails.stream().map(Facts::id).toList()));
         return emails.stream()
                 .map(email -> new DeadMail(
                         email.id(),
@@ -70,9 +82,22 @@ public final class RequeueRule {
                         objection(
                                 email.expiresAt(),
                                 email.now(),
-                                superseded.contains(email.id()) || hasLeftGroup(email.group()),
+                                superseded.contains(email.id()),
                                 email.isSuppressed() && filter.reason() != Reason.NO_SUCH_ADDRESS)))
                 .toList();
+    }
+
+    /** Takes emails that have a later one, and so have a group. */
+    private static Set<UUID> setAsideAndNotReplaced(List<Facts> emails, RestoreRepository restores) {
+        Set<UUID> ids = restores.setAsideAmong(emails.stream().map(Facts::id).toList());
+        List<Facts> setAside =
+                emails.stream().filter(email -> ids.contains(email.id())).toList();
+        Map<String, Long> lastReplacing = restores.lastReplacingIn(
+                setAside.stream().map(email -> requireNonNull(email.group())).collect(Collectors.toSet()));
+        return setAside.stream()
+                .filter(email -> !email.hasLaterEmail() || lastReplacing.getOrDefault(email.group(), 0L) < email.seq())
+                .map(Facts::id)
+                .collect(Collectors.toSet());
     }
 
     /** A copy that was given a {@link #RESENT_GROUP} has a later email, although its new group shows none. */
@@ -100,20 +125,26 @@ public final class RequeueRule {
     }
 
     /**
-     * Returns the emails that a bulk action must skip, and why. It also skips those that are over the limit per recipient, unless the
-     * operator chose exactly them: resending for another cause must not release a flood.
+     * Returns the emails that a bulk action must skip, and why. It also skips those that are over the limit per recipient or set aside,
+     * unless the operator chose exactly them: resending for another cause must not release a flood, or repeat a restored queue.
      *
      * @param emails those that the filter found
      * @param isPicked whether the operator chose each email
      */
     public static Map<UUID, ActionResult> skippedInBulk(
-            MailDesk desk, List<DeadMail> emails, DeadFilter filter, boolean isPicked) {
+            MailDesk desk, List<DeadMail> emails, DeadFilter filter, RestoreFilter restored, boolean isPicked) {
         Map<UUID, ActionResult> skipped = new HashMap<>();
         emails.forEach(email -> email.objection().ifPresent(why -> skipped.put(email.id(), resultOf(why))));
-        if (!emails.isEmpty() && !isPicked && filter.reason() != RecipientLimit.REASON) {
-            List<UUID> ids = emails.stream().map(DeadMail::id).toList();
+        if (emails.isEmpty() || isPicked) {
+            return skipped;
+        }
+        List<UUID> ids = emails.stream().map(DeadMail::id).toList();
+        if (filter.reason() != RecipientLimit.REASON) {
             desk.findDead(new DeadFilter(MailDesk.Filter.ANY, ids, RecipientLimit.REASON, null), 0, ids.size())
                     .forEach(email -> skipped.put(email.id(), ActionResult.WRONG_STATE));
+        }
+        if (restored == RestoreFilter.ANY) {
+            desk.internal().restores().setAsideAmong(ids).forEach(id -> skipped.put(id, ActionResult.WRONG_STATE));
         }
         return skipped;
     }

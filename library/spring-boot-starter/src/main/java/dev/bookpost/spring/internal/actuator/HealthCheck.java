@@ -63,7 +63,21 @@ public final class HealthCheck {
         if (dispatches && !outbox.isRunning() && stats.due() > 0) {
             return down("dispatcher", "not running").with("due", stats.due());
         }
-        return new HealthReport("UP", Map.of("mailServer", stats.relay().state(), "paused", stats.paused(), "due", stats.due(), "dead", stats.dead(), "delayed", outbox.delayed().count(), "oldestDueSeconds", stats.oldestDueSeconds()));
+        return new HealthReport(
+                "UP",
+                Map.of(
+                        "mailServer",
+                        stats.relay().state(),
+                        "paused",
+                        stats.paused(),
+                        "due",
+                        stats.due(),
+                        "dead",
+                        stats.dead(),
+                        "delayed",
+                        outbox.delayed().count(),
+                        "oldestDueSeconds",
+                        stats.oldestDueSeconds()));
     }
 
     private static HealthReport down(String part, String problem) {

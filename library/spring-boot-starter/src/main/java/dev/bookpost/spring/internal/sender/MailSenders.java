@@ -183,7 +183,9 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
      * @throws OutboxSetupException if it is not clear which sender that is, or its settings cannot be read
      */
     public Optional<JavaMailSenderImpl> choose(@Nullable String configuredHost) {
-        return chooseName(configuredHost).map(this::readable).or(() -> spied.values().stream().findAny().map(queueing -> (JavaMailSenderImpl) queueing.original()));
+        return chooseName(configuredHost)
+                .map(this::readable)
+                .or(() -> spied.values().stream().findAny().map(queueing -> (JavaMailSenderImpl) queueing.original()));
     }
 
     private Optional<String> chooseName(@Nullable String configuredHost) {
@@ -265,7 +267,8 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
     }
 
     boolean delegatesToWrapped(String name) {
-        return Stream.of(beans.getDependenciesForBean(name)).anyMatch(other -> isWrapped(other) || isCapturedSpy(other));
+        return Stream.of(beans.getDependenciesForBean(name))
+                .anyMatch(other -> isWrapped(other) || isCapturedSpy(other));
     }
 
     private JavaMailSenderImpl readable(String name) {
@@ -281,7 +284,10 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
             throw unreadable(
                     name,
                     "has its own method "
-                            + ownSendingMethods(sender.getClass()).toList().getFirst().getName());
+                            + ownSendingMethods(sender.getClass())
+                                    .toList()
+                                    .getFirst()
+                                    .getName());
         }
         return standard;
     }

@@ -47,17 +47,20 @@ public final class SpyTransport extends Transport {
 
     /** Only the new session knows the protocol, so a spy that is later given another session fails instead of sending. */
     static void install(JavaMailSenderImpl spy, OutboxMailSender queueing) {
-        Properties properties = (Properties) copyOf(spy).getSession().getProperties().clone();
+        Properties properties =
+                (Properties) copyOf(spy).getSession().getProperties().clone();
         properties.put(PROTOCOL, queueing);
         Session session = Session.getInstance(properties);
-        session.addProvider(new Provider(Provider.Type.TRANSPORT, PROTOCOL, SpyTransport.class.getName(), "Bookpost", ""));
+        session.addProvider(
+                new Provider(Provider.Type.TRANSPORT, PROTOCOL, SpyTransport.class.getName(), "Bookpost", ""));
         DirectFieldAccessor fields = new DirectFieldAccessor(spy);
         fields.setPropertyValue("session", session);
         fields.setPropertyValue("protocol", PROTOCOL);
     }
 
     @Override
-    protected boolean protocolConnect(@Nullable String host, int port, @Nullable String user, @Nullable String password) {
+    protected boolean protocolConnect(
+            @Nullable String host, int port, @Nullable String user, @Nullable String password) {
         return true;
     }
 

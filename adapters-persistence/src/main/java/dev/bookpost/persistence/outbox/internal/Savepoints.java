@@ -1,4 +1,4 @@
-package dev.bookpost.persistence.outbox.internal.resend;
+package dev.bookpost.persistence.outbox.internal;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Runs statements whose failure must not end the transaction around them. */
 @NullMarked
-final class Savepoints {
+public final class Savepoints {
 
     /** A missing privilege or table, on PostgreSQL and H2. */
     private static final Set<String> DENIED_STATES = Set.of("42501", "42P01", "42S02", "90096");
@@ -29,7 +29,7 @@ final class Savepoints {
     private Savepoints() {}
 
     /** Undoes the work if it fails, or with older drivers only its failed statement, and returns the error. It throws only if the whole transaction is lost, as in a deadlock on MySQL. */
-    static Optional<DataAccessException> attempt(DSLContext db, Runnable work) {
+    public static Optional<DataAccessException> attempt(DSLContext db, Runnable work) {
         db.execute("savepoint bookpost_kept");
         try {
             work.run();
@@ -55,12 +55,12 @@ final class Savepoints {
     }
 
     /** Returns the work's result, or false if the database user may not do it. */
-    static boolean ifPermitted(DSLContext db, BooleanSupplier work) {
+    public static boolean ifPermitted(DSLContext db, BooleanSupplier work) {
         return ifPermitted(db, work::getAsBoolean, false);
     }
 
     /** Returns the work's result, or the other value if the database user may not do it. */
-    static <T> T ifPermitted(DSLContext db, Supplier<T> work, T ifDenied) {
+    public static <T> T ifPermitted(DSLContext db, Supplier<T> work, T ifDenied) {
         AtomicReference<T> result = new AtomicReference<>(ifDenied);
         attempt(db, () -> result.set(work.get()))
                 .filter(failure -> !isDenied(failure))
@@ -71,7 +71,7 @@ final class Savepoints {
     }
 
     /** Returns the work's result, or throws the refusal that names the missing right. The transaction must then be rolled back. */
-    static <T> T refuseIfDenied(ResendRefusal refusal, Supplier<T> work) {
+    public static <T> T refuseIfDenied(ResendRefusal refusal, Supplier<T> work) {
         try {
             return work.get();
         } catch (DataAccessException e) {
@@ -86,7 +86,7 @@ final class Savepoints {
     }
 
     /** Returns the first line of the database's message. Later lines can quote the row, and with it the email. */
-    static String describe(DataAccessException failure) {
+    public static String describe(DataAccessException failure) {
         return String.valueOf(requireNonNullElse(failure.getCause(), failure).getMessage())
                 .lines()
                 .findFirst()

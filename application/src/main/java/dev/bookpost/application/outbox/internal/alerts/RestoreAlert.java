@@ -1,0 +1,80 @@
+package dev.bookpost.application.outbox.internal.alerts;
+
+import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
+import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells the operator once about each restore. The process that records one may have no alert channel, or may not be sending, so any
+ * process with a channel does this when it learns of it.
+ */
+@NullMarked
+public final class RestoreAlert {
+
+    private static final String KIND = "restored";
+    private static final String ANNOUNCED = "restored:announced";
+
+    /** A channel that is added later has no use for an old restore, unless emails are still set aside. */
+    private static final Duration IS_NEWS_FOR = Duration.ofDays(1);
+
+    private final DeskTransactions desks;
+    private final Supplier<Optional<Instant>> restoredAt;
+    private final AlertLog alertLog;
+    private final InstantSource clock;
+    private volatile Optional<Instant> settled = Optional.empty();
+
+    /** Takes what this process knows of the latest restore without asking the database. */
+    public RestoreAlert(
+            DeskTransactions desks,
+            Supplier<Optional<Instant>> restoredAt,
+            AlertRepository alerts,
+            AlertPoster poster,
+            InstantSource clock) {
+        this.desks = desks;
+        this.restoredAt = restoredAt;
+        this.clock = clock;
+        alertLog = new AlertLog(alerts, poster, clock, LoggerFactory.getLogger(RestoreAlert.class));
+    }
+
+    /** Whether there is a restore that may not have been announced. It does not block. */
+    public boolean isDue() {
+        return !restoredAt.get().equals(settled);
+    }
+
+    /** Posts the alert, unless some process has. If it is not delivered, it stays due. */
+    public void check() {
+        Optional<Instant> known = restoredAt.get();
+        alertLog.refresh();
+        boolean isSettled = desks.manage(desk -> desk.internal().restores().setAside())
+                .filter(this::isNews)
+                .map(this::announce)
+                .orElse(true);
+        if (isSettled) {
+            settled = known;
+        }
+    }
+
+    private boolean isNews(RestoreRepository.SetAside restore) {
+        return alertLog.value(ANNOUNCED) != AlertLog.asValue(restore.restoredAt())
+                && (restore.emails() > 0
+                        || restore.restoredAt().plus(IS_NEWS_FOR).isAfter(clock.instant()));
+    }
+
+    private boolean announce(RestoreRepository.SetAside restore) {
+        String message = "The database was restored from a backup. "
+                + DetectedRestore.advice(ReportText.number(restore.emails()));
+        boolean isPosted = alertLog.reserve(KIND) && alertLog.post(message);
+        if (isPosted) {
+            alertLog.set(ANNOUNCED, restore.restoredAt());
+        }
+        return isPosted;
+    }
+}

@@ -1,0 +1,131 @@
+package dev.bookpost.application.outbox.internal.restore;
+
+import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
+import dev.bookpost.domain.outbox.internal.restore.RestoreSigns;
+import dev.bookpost.domain.outbox.internal.restore.RestoreTransactions;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes sure that a restore is recorded before this process acts on what the database says. It asks the database once, and again
+ * whenever it has been given a reason for doubt. Any thread may call it.
+ */
+public final class RestoreCheck {
+
+    private static final Logger log = LoggerFactory.getLogger(RestoreCheck.class);
+
+    private final Supplier<RestoreSigns> signs;
+    private final RestoreTransactions recording;
+    private final Map<UUID, Instant> ownHeartbeats = new ConcurrentHashMap<>();
+
+    /** Counted, because a doubt that arises during a check needs another one. */
+    private final AtomicLong doubts = new AtomicLong(1);
+
+    private final AtomicLong doubtsChecked = new AtomicLong();
+    private final AtomicBoolean hasLoggedFailure = new AtomicBoolean();
+    private volatile @Nullable Instant restoredAt;
+
+    private RestoreCheck(Supplier<RestoreSigns> signs, RestoreTransactions recording) {
+        this.signs = signs;
+        this.recording = recording;
+    }
+
+    /** Returns the check for a store. Only the built-in ones can find a restore. */
+    public static RestoreCheck of(OutboxStore store) {
+        return of(
+                store,
+                work -> ((DeskTransactions) store)
+                        .manage(desk -> work.apply(desk.internal().restores())));
+    }
+
+    /** Takes the transactions that record a restore. */
+    public static RestoreCheck of(OutboxStore store, RestoreTransactions recording) {
+        return new RestoreCheck(
+                store instanceof DeskTransactions desks
+                        ? () -> desks.manage(desk -> desk.internal().restores().signs())
+                        : () -> RestoreSigns.NONE,
+                recording);
+    }
+
+    /** Returns once no restore is left to record. It throws if the database cannot be read, or the restore cannot be recorded. */
+    public void require() {
+        long doubtsSoFar = doubts.get();
+        if (doubtsChecked.get() >= doubtsSoFar) {
+            return;
+        }
+        RestoreSigns found = signs.get();
+        if (found.findRestore(ownHeartbeats).isPresent()) {
+            recordRestore();
+            found = signs.get();
+        }
+        restoredAt = found.restoredAt();
+        doubtsChecked.accumulateAndGet(doubtsSoFar, Math::max);
+    }
+
+    /** Like {@link #require}, for a process that may only be allowed to enqueue. It leaves what it cannot do to a sender. */
+    public void attempt() {
+        try {
+            require();
+        } catch (RuntimeException e) {
+            log.debug("Could not check whether the database was restored", e);
+        }
+    }
+
+    /** Makes the next {@link #require} ask the database. */
+    public void doubt() {
+        doubts.incrementAndGet();
+    }
+
+    /** Takes the reply to a heartbeat that this process has committed. */
+    void onHeartbeat(UUID dispatcher, HeartbeatReply reply) {
+        Optional.ofNullable(reply.writtenAt()).ifPresent(time -> ownHeartbeats.put(dispatcher, time));
+        Optional.ofNullable(reply.restoredAt()).ifPresent(time -> restoredAt = time);
+    }
+
+    /** Returns when the latest restore was recorded, as far as this process knows. It does not ask the database. */
+    public Optional<Instant> restoredAt() {
+        return Optional.ofNullable(restoredAt);
+    }
+
+    private void recordRestore() {
+        AtomicInteger emails = new AtomicInteger();
+        try {
+            recording
+                    .call(restores -> {
+                        restores.lock();
+                        Optional<DetectedRestore> restore = restores.signs().findRestore(ownHeartbeats);
+                        restore.map(restores::record).ifPresent(emails::set);
+                        return restore;
+                    })
+                    .ifPresent(restore -> log.warn(
+                            "{} {}",
+                            restore.isStated()
+                                    ? "The database is marked as restored from a backup."
+                                    : "The database was loaded from a dump that was taken while emails were being sent.",
+                            DetectedRestore.advice(String.format(Locale.ENGLISH, "%,d", emails.get()))));
+            hasLoggedFailure.set(false);
+        } catch (RuntimeException e) {
+            if (!hasLoggedFailure.getAndSet(true)) {
+                log.error(
+                        "The database was restored from a backup, but this process could not record that. It sends nothing"
+                                + " until it, or a process that may change the outbox's tables, has done so",
+                        e);
+            }
+            throw e;
+        }
+    }
+}

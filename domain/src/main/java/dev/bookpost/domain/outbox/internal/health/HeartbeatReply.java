@@ -1,0 +1,28 @@
+package dev.bookpost.domain.outbox.internal.health;
+
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a dispatcher learns with each heartbeat.
+ *
+ * @param retryAt when an operator last asked to try again at once
+ * @param isRestoreStated whether an operator has set {@code restored}
+ * @param restoredAt when the latest restore was recorded
+ * @param writtenAt the time that was stored with this heartbeat
+ * @param otherSchema the default schema of another running process, if it differs from this one's, which has not set {@code schema}
+ */
+@NullMarked
+public record HeartbeatReply(
+        @Nullable Instant retryAt,
+        boolean isRestoreStated,
+        @Nullable Instant restoredAt,
+        @Nullable Instant writtenAt,
+        @Nullable String otherSchema) {
+
+    /** Returns the reply of a store that knows nothing else. */
+    public static HeartbeatReply of(@Nullable Instant retryAt) {
+        return new HeartbeatReply(retryAt, false, null, null, null);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.bookpost.domain.outbox.internal.restore;
+
+import dev.bookpost.domain.outbox.Reason;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A restore that has been recognised.
+ *
+ * @param dumpedBefore emails that were enqueued later are not from the backup. It is null if an operator has stated the restore,
+ *     because the time of the backup is then unknown
+ */
+public record DetectedRestore(@Nullable Instant dumpedBefore) {
+
+    public static final DetectedRestore STATED = new DetectedRestore(null);
+
+    /** The released {@link Reason} of the emails that are set aside. */
+    public static final Reason REASON = Reason.LOST;
+
+    /** Whether an operator has stated it. */
+    public boolean isStated() {
+        return dumpedBefore == null;
+    }
+
+    /** Tells the operator what to do, in the log and in the alert. Takes the number of emails that are set aside. */
+    public static String advice(String emails) {
+        String review = emails.equals("0")
+                ? ""
+                : " Resend or discard them in the console, under Dead, as \"Restored from a backup\".";
+        return "Emails that may have been sent since the backup, and are set aside: " + emails + "." + review
+                + " Repeat the erasures and discards that were made after the backup.";
+    }
+}
