@@ -88,6 +88,8 @@ packages_for() {
     dnf:korean-font) echo fontconfig google-noto-sans-cjk-fonts ;;
     apt-get:mariadb) echo mariadb-client-core ;;
     apt-get:mariadbd) echo mariadb-server-core mariadb-client-core ;;
+    apt-get:mariadb-dump) echo mariadb-client ;;
+    *:mariadb-dump) echo mariadb ;;
     dnf:mariadbd) echo mariadb-server ;;
     *:mariadbd) echo mariadb ;;
     dnf:gpg) echo gnupg2 ;;

@@ -128,6 +128,7 @@ require_test_tools() {
       crashes | resend | limits | mysql | spring)
         has_test_server mysql "${options[@]}" ||
           fail "The part $part needs MySQL. Start Docker, or add -Dtest.mysql= with a JDBC URL or the path of mysqld."
+        [ "$part" != crashes ] || require mariadb-dump
         ;;
       servers) require pgbouncer pg_basebackup postfix dovecot dkimverify ;;
       studio) require korean-font ;;

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Runs PostgreSQL and PgBouncer from Debian's packages on loopback, with their data in a temporary directory. */
-final class SystemServers implements AutoCloseable {
+public final class SystemServers implements AutoCloseable {
 
     private static final String MISSING = "These tests need: apt-get install postgresql pgbouncer";
 
@@ -27,7 +27,7 @@ final class SystemServers implements AutoCloseable {
     private final Map<Integer, Process> servers = new HashMap<>();
     private final boolean root = "root".equals(System.getProperty("user.name"));
 
-    SystemServers(Path directory) throws IOException {
+    public SystemServers(Path directory) throws IOException {
         this.directory = directory;
         Path versions = Path.of("/usr/lib/postgresql");
         assertThat(versions).as(MISSING).exists();
@@ -46,13 +46,13 @@ final class SystemServers implements AutoCloseable {
     }
 
     /** Returns the URL of a database whose owner is not a superuser, as with a managed service. */
-    static String url(int... ports) {
+    public static String url(int... ports) {
         return IntStream.of(ports)
                 .mapToObj(port -> "127.0.0.1:" + port)
                 .collect(Collectors.joining(",", "jdbc:postgresql://", "/studio?user=studio"));
     }
 
-    int startPrimary() throws IOException {
+    public int startPrimary() throws IOException {
         int port = Ports.next();
         run("initdb", "-D", "data" + port, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync");
         start(port);
@@ -61,18 +61,31 @@ final class SystemServers implements AutoCloseable {
         return port;
     }
 
-    int startStandbyOf(int primary) throws IOException {
-        int port = Ports.next();
+    public int startStandbyOf(int primary) throws IOException {
+        return startStandbyOf(primary, Ports.next());
+    }
+
+    /** Loads a dump of the database at this URL into a new database on the same server, and returns the URL of that. */
+    public String dumpAndLoad(int port, String url) throws IOException {
+        String copy = "copy" + superuser(port).count("pg_database");
+        String source = url.replaceFirst(".*/(\\w+)\\?.*", "$1");
+        superuser(port).execute("create database " + copy + " owner studio");
+        run("pg_dump", "-Fc", "-f", copy, "-d", connectionInfo(port) + " dbname=" + source);
+        run("pg_restore", "--exit-on-error", "-d", connectionInfo(port) + " dbname=" + copy, copy);
+        return url(port).replace("/studio", "/" + copy);
+    }
+
+    public int startStandbyOf(int primary, int port) throws IOException {
         run("pg_basebackup", "-D", "data" + port, "-d", connectionInfo(primary), "-R", "-c", "fast", "--no-sync");
         start(port);
         return port;
     }
 
-    void promote(int standby) {
+    public void promote(int standby) {
         assertThat(superuser(standby).value("select pg_promote()")).isEqualTo("t");
     }
 
-    void stop(int port) throws IOException {
+    public void stop(int port) throws IOException {
         run("pg_ctl", "-D", "data" + port, "-m", "fast", "stop");
         servers.remove(port).onExit().join();
     }
@@ -104,7 +117,7 @@ final class SystemServers implements AutoCloseable {
         return port;
     }
 
-    private void start(int port) throws IOException {
+    public void start(int port) throws IOException {
         await(
                 port,
                 spawn("postgres", "-D", "data" + port, "-p", String.valueOf(port), "-h", "127.0.0.1", "-k", "", "-F"));
