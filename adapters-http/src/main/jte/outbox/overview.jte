@@ -54,6 +54,9 @@
           @endif
           <p>${words.text("flow.waiting", words.number(now.waiting()), now.waiting())} ${words.text(overview.flowKey() + ".do")}</p>
         @endif
+        @if(overview.warnsAgainstRestart())
+          <p id="unrecorded"><strong>${words.text("flow.unrecorded")}</strong> ${words.text("flow.unrecorded.why")}</p>
+        @endif
         @if(setAside != null)
           <p>${words.text("console.restored", words.recent(setAside.restoredAt()))} <a id="restored" href="${losses.restored(setAside).link()}">${words.text("console.restored.review")}</a></p>
         @endif

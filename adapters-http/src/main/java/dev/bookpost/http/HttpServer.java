@@ -95,7 +95,7 @@ public final class HttpServer implements AutoCloseable {
             new MailLinkPages(pages).addTo(config.routes);
             new SetupPages(pages).addTo(config.routes);
             new SettingsPages(pages).addTo(config.routes);
-            new ConsolePages(pages).addTo(config.routes, features.alerts(), inbox != null);
+            new ConsolePages(pages).addTo(config.routes, features, inbox != null);
             new MailListPages(pages, useCases.mails()).addTo(config.routes);
             new BrandPages(pages).addTo(config.routes);
             if (inbox != null) {

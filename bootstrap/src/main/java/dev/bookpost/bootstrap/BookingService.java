@@ -18,6 +18,7 @@ import dev.bookpost.application.member.Staff;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
+import dev.bookpost.application.outbox.internal.writes.WriteStatus;
 import dev.bookpost.application.studio.StudioLifecycle;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.events.internal.WebhookEndpoint;
@@ -131,11 +132,13 @@ final class BookingService {
             Monitoring monitoring,
             InboxPages.@Nullable Inbox inbox,
             List<HttpExtension> routes,
-            Optional<AlertChannelCheck> alerts) {
+            Optional<AlertChannelCheck> alerts,
+            WriteStatus writes) {
         List<HttpExtension> extensions = new ArrayList<>(routes);
         extensions.add(new LegacyRoutes(useCases));
         PageFeatures features = new PageFeatures(
                 alerts,
+                writes,
                 settings.eventWebhook.url != null,
                 Optional.ofNullable(settings.tour).map(tour -> tour.create(useCases)));
         if (settings.outboxSchema != null) {

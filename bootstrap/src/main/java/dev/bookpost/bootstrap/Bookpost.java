@@ -12,6 +12,7 @@ import dev.bookpost.application.outbox.internal.OutboxRuntime;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
+import dev.bookpost.application.outbox.internal.writes.WriteStatus;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Passwords;
@@ -130,9 +131,10 @@ public final class Bookpost implements AutoCloseable {
                 Optional.ofNullable(adapters.alerts()).map(channel -> new AlertChannelCheck(channel, storage.alerts(), clock));
         if (settings.console.hasPassword()) {
             routes.add(settings.console.routes(
-                    new JooqOutboxStore(pool, database.schema()), previews, settings.relayCheck(), outbox::wakeUp, alerts));
+                    new JooqOutboxStore(pool, database.schema()), previews, settings.relayCheck(), outbox::wakeUp, alerts,
+                    outbox.writes()));
         }
-        answer(settings, bookings, monitoring, inbox, routes, alerts);
+        answer(settings, bookings, monitoring, inbox, routes, alerts, outbox.writes());
         outbox.start(adapters);
     }
 
@@ -149,7 +151,7 @@ public final class Bookpost implements AutoCloseable {
     /** Comes last: a process that answers must be complete. */
     private void answer(
             Settings settings, BookingService bookings, Monitoring monitoring, Inbox inbox, List<HttpExtension> routes,
-            Optional<AlertChannelCheck> alerts) {
+            Optional<AlertChannelCheck> alerts, WriteStatus writes) {
         if (settings.managementPort != null) {
             String host = requireNonNullElse(settings.legacy.managementHost, settings.httpHost);
             running.add(monitoring.serve(host, settings.managementPort));
@@ -158,7 +160,7 @@ public final class Bookpost implements AutoCloseable {
             HttpSettings server = settings.legacy.metrics ? settings.http().withPublicMetrics() : settings.http();
             http = bookings == null
                     ? running.add(new HttpServer(server, monitoring, routes))
-                    : bookings.serve(server, monitoring, inbox, routes, alerts);
+                    : bookings.serve(server, monitoring, inbox, routes, alerts, writes);
         }
     }
 

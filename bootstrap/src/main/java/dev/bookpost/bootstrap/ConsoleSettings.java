@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.writes.WriteStatus;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.RelayCheck;
@@ -85,7 +86,8 @@ final class ConsoleSettings {
             MailPreview previews,
             RelayCheck testEmails,
             Runnable afterChange,
-            Optional<AlertChannelCheck> alerts) {
+            Optional<AlertChannelCheck> alerts,
+            WriteStatus writes) {
         StandaloneConsole.Options options = new StandaloneConsole.Options(
                 ConsoleRoutes.PATH,
                 gate(),
@@ -99,7 +101,8 @@ final class ConsoleSettings {
                 List.of("to"),
                 (addresses, language) -> testEmails.runAll(requireNonNull(addresses.get("to")), language),
                 afterChange,
-                alerts);
+                alerts,
+                writes);
         return new ConsoleRoutes(new StandaloneConsole(options, backend, InstantSource.system()));
     }
 }

@@ -1,9 +1,8 @@
 package dev.bookpost.http.pages;
 
-import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.http.pages.internal.PageFeatures;
 import io.javalin.config.RoutesConfig;
-import java.util.Optional;
 
 /** Where staff see whether mail flows, and what happened to one. */
 public final class ConsolePages {
@@ -15,11 +14,11 @@ public final class ConsolePages {
     }
 
     public void addTo(RoutesConfig routes) {
-        addTo(routes, Optional.empty(), false);
+        addTo(routes, PageFeatures.NONE, false);
     }
 
     @Internal
-    public void addTo(RoutesConfig routes, Optional<AlertChannelCheck> alerts, boolean hasTestInbox) {
-        ServiceConsole.mount(pages, pages.useCases().mails(), alerts, hasTestInbox, routes, route -> !MailListPages.has(route));
+    public void addTo(RoutesConfig routes, PageFeatures features, boolean hasTestInbox) {
+        ServiceConsole.mount(pages, pages.useCases().mails(), features, hasTestInbox, routes, route -> !MailListPages.has(route));
     }
 }

@@ -2,14 +2,14 @@ package dev.bookpost.http.pages;
 
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.http.outbox.internal.Console;
+import dev.bookpost.http.pages.internal.PageFeatures;
 import io.javalin.config.RoutesConfig;
-import java.util.Optional;
 
 /** Finds mails, and does something with many dead ones: first a page says what will happen. */
 public record MailListPages(Pages pages, Mails mails) {
 
     public void addTo(RoutesConfig routes) {
-        ServiceConsole.mount(pages, mails, Optional.empty(), false, routes, MailListPages::has); // lists show no alerts or inbox
+        ServiceConsole.mount(pages, mails, PageFeatures.NONE, false, routes, MailListPages::has); // lists show no alerts or inbox
     }
 
     static boolean has(Console.Route route) {

@@ -4,6 +4,7 @@ import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
+import dev.bookpost.application.outbox.internal.writes.WriteStatus;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.member.Member;
@@ -20,6 +21,7 @@ import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
 import dev.bookpost.http.outbox.internal.visit.Parameters;
 import dev.bookpost.http.outbox.internal.visit.Visit;
 import dev.bookpost.http.outbox.internal.visit.Words;
+import dev.bookpost.http.pages.internal.PageFeatures;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 record ServiceConsole(
         Pages pages,
         Mails mails,
-        Optional<AlertChannelCheck> alerts,
+        PageFeatures features,
         boolean hasTestInbox,
         Context ctx,
         Page page,
@@ -64,7 +66,7 @@ record ServiceConsole(
     static void mount(
             Pages pages,
             Mails mails,
-            Optional<AlertChannelCheck> alerts,
+            PageFeatures features,
             boolean hasTestInbox,
             RoutesConfig routes,
             Predicate<Console.Route> which) {
@@ -75,7 +77,7 @@ record ServiceConsole(
                                 HandlerType.findOrCreate(route.method()), PATH + route.path(), ctx -> {
                                     Page page = pages.page(ctx);
                                     new ServiceConsole(
-                                                    pages, mails, alerts, hasTestInbox, ctx, page, pages.member(page))
+                                                    pages, mails, features, hasTestInbox, ctx, page, pages.member(page))
                                             .answer(route);
                                 }));
     }
@@ -120,6 +122,16 @@ record ServiceConsole(
                     },
                     e.key());
         }
+    }
+
+    @Override
+    public Optional<AlertChannelCheck> alerts() {
+        return features.alerts();
+    }
+
+    @Override
+    public WriteStatus writes() {
+        return features.writes();
     }
 
     @Override

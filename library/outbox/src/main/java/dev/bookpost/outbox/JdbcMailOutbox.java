@@ -14,6 +14,7 @@ import dev.bookpost.application.outbox.internal.events.ReceiveEventsUseCase;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.application.outbox.internal.removals.RemovalLog;
+import dev.bookpost.application.outbox.internal.writes.WriteStatus;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BounceType;
@@ -309,6 +310,10 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     Optional<AlertChannelCheck> alertCheck() {
         return Optional.ofNullable(wiring.alerts())
                 .map(channel -> new AlertChannelCheck(channel, store.alerts(), clock));
+    }
+
+    WriteStatus writes() {
+        return runtime.writes();
     }
 
     LibraryWiring wiring() {

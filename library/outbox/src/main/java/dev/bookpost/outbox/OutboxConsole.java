@@ -246,7 +246,8 @@ public final class OutboxConsole {
                                 sending.providers(), requireNonNull(addresses.getOrDefault("from", sender)), deadline)
                         .runAll(requireNonNull(addresses.get("to")), language),
                 outbox::wakeUp,
-                outbox.alertCheck());
+                outbox.alertCheck(),
+                outbox.writes());
     }
 
     /** Answers a request. It blocks while it uses the database, and for a second after a wrong password. */

@@ -13,6 +13,7 @@ import dev.bookpost.application.outbox.internal.alerts.AlertChecks;
 import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.outbox.internal.alerts.FloodAlert;
 import dev.bookpost.application.outbox.internal.alerts.RestoreAlert;
+import dev.bookpost.application.outbox.internal.alerts.WriteAlert;
 import dev.bookpost.application.outbox.internal.events.ReadBouncesUseCase;
 import dev.bookpost.application.outbox.internal.events.ReceiveEventsUseCase;
 import dev.bookpost.application.outbox.internal.events.RecordEventUseCase;
@@ -21,6 +22,8 @@ import dev.bookpost.application.outbox.internal.resend.KeptRetention;
 import dev.bookpost.application.outbox.internal.restore.CheckedTransactions;
 import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
+import dev.bookpost.application.outbox.internal.writes.WriteStatus;
+import dev.bookpost.application.outbox.internal.writes.WriteWatch;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.DelayedEmails;
@@ -87,6 +90,7 @@ public final class OutboxRuntime implements AutoCloseable {
     private final AtomicBoolean wasStalled = new AtomicBoolean();
     private final Drain drain;
     private final WorkTracker work;
+    private final WriteWatch writes;
     private volatile Instant idleCheckedAt = Instant.EPOCH;
     private volatile @Nullable FloodAlert floodAlert;
     private volatile List<Dispatcher> dispatchers = List.of();
@@ -107,10 +111,9 @@ public final class OutboxRuntime implements AutoCloseable {
         this.store = store;
         this.clock = clock;
         keeping = KeepPolicy.of(options.keepContents(), options.retention(), serviceKinds);
-        transactions = new DispatchTransactions(
-                new CheckedTransactions(store, restores),
-                options.recipientLimit(),
-                new ContentKeeper(keeping, System::nanoTime));
+        writes = new WriteWatch(new CheckedTransactions(store, restores), this::hasUnwrittenResults, clock);
+        transactions =
+                new DispatchTransactions(writes, options.recipientLimit(), new ContentKeeper(keeping, System::nanoTime));
         drain = new Drain(store, clock);
         work = new WorkTracker(store, options.dispatching().poll());
         stats = new CachedStats<>(this::readStats, System::nanoTime);
@@ -157,6 +160,8 @@ public final class OutboxRuntime implements AutoCloseable {
         }
         dispatchers.forEach(Dispatcher::start);
         startPeriodicTasks(adapters, alerts, floods);
+        WriteAlert writeAlert = new WriteAlert(writes::failure, poster, clock);
+        running.everyUntilShutdown(CHECK_PERIOD, writeAlert::isDue, writeAlert::check);
         if (adapters.alerts() != null && store instanceof DeskTransactions desks) {
             RestoreAlert restored = new RestoreAlert(desks, restores::restoredAt, store.alerts(), poster, clock);
             running.every(CHECK_PERIOD, restored::isDue, restored::check);
@@ -198,7 +203,8 @@ public final class OutboxRuntime implements AutoCloseable {
         }
         if (work.isStarted()) {
             running.add(alerts); // its last check comes while the dispatchers still report their state
-            running.every(CHECK_PERIOD, work::isAlertCheckDue, work::checkAlerts);
+            // On a read-only server they could record nothing, and would blame the missing heartbeats once it accepts writes.
+            running.every(CHECK_PERIOD, () -> work.isAlertCheckDue() && !writes.isReadOnly(), work::checkAlerts);
         }
     }
 
@@ -397,6 +403,11 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Whether a restart would lose results that are kept in memory, and so repeat their emails. */
     public boolean hasUnwrittenResults() {
         return dispatchers.stream().anyMatch(Dispatcher::hasUnwrittenResults);
+    }
+
+    /** Returns what tells a console whether this process can write. */
+    public WriteStatus writes() {
+        return writes;
     }
 
     private void logStall() {

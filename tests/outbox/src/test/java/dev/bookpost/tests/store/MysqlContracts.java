@@ -19,6 +19,7 @@ import dev.bookpost.tests.operations.CaptureContract;
 import dev.bookpost.tests.operations.ConsoleContract;
 import dev.bookpost.tests.operations.IncidentContract;
 import dev.bookpost.tests.operations.LargeConsoleContract;
+import dev.bookpost.tests.operations.ReadOnlyServerContract;
 import dev.bookpost.tests.operations.SupportContract;
 import dev.bookpost.tests.providers.ProviderContract;
 import dev.bookpost.tests.resend.DeletionSizeContract;
@@ -119,6 +120,15 @@ abstract class MysqlContracts {
 
     @Nested
     class Incidents extends IncidentContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    @Tag("slow")
+    class ReadOnlyServer extends ReadOnlyServerContract {
         @Override
         protected String createDatabase() {
             return server().createDatabase();

@@ -17,6 +17,7 @@ import dev.bookpost.tests.operations.CaptureContract;
 import dev.bookpost.tests.operations.ConsoleContract;
 import dev.bookpost.tests.operations.IncidentContract;
 import dev.bookpost.tests.operations.LargeConsoleContract;
+import dev.bookpost.tests.operations.ReadOnlyServerContract;
 import dev.bookpost.tests.operations.SupportContract;
 import dev.bookpost.tests.resend.MixedLossesContract;
 import dev.bookpost.tests.restore.RestoreContract;
@@ -166,6 +167,15 @@ class PostgresStoreTest {
         @Override
         protected String createDatabase() {
             return TestDatabase.createEmpty("incident_contract");
+        }
+    }
+
+    @Nested
+    @Tag("slow")
+    class ReadOnlyServer extends ReadOnlyServerContract {
+        @Override
+        protected String createDatabase() {
+            return TestDatabase.createEmpty("read_only_server");
         }
     }
 

@@ -47,6 +47,7 @@ class StuckDispatcherTest {
                 assertThat(service.invite("ann@mail.example")).isEqualTo(201);
                 Eventually.within(
                         Duration.ofMinutes(2), () -> webhook.requests.toString().contains("no progress"));
+                assertThat(webhook.requests.toString()).contains("disk is full");
                 Eventually.until(() -> worker.get("/health/live").status() == 503);
                 Eventually.until(
                         () -> worker.get("/metrics").response().body().contains("bookpost_dispatcher_stalled 1"));

@@ -1,6 +1,8 @@
 package dev.bookpost.http.outbox.internal.overview;
 
 import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.writes.WriteFailure;
+import dev.bookpost.application.outbox.internal.writes.WriteStatus;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Minute;
 import dev.bookpost.domain.outbox.MailFlow;
@@ -24,9 +26,10 @@ import java.util.Optional;
  * <p>Overview says "Sending normally" only if the fallback is not in use, no email is delayed, none has died or expired
  * in the last 24 hours, any undelivered emails of that period are routine, and no serious loss is open.
  *
+ * @param writeFailure why this process cannot write. It replaces the cause that the figures suggest
  * @param acts none when the page only refreshes itself
  */
-public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow, List<MailDesk.Change> acts) {
+public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow, Optional<WriteFailure> writeFailure, List<MailDesk.Change> acts) {
 
     private static final int MINUTES = 60;
 
@@ -34,10 +37,15 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
         Overviews.Figures figures = overviews.of(visit);
         List<MailDesk.Change> acts =
                 visit.isRefresh() ? List.of() : visit.operations().changes();
+        MailFlow flow = flowOf(visit, figures);
+        WriteStatus writes = visit.host().writes();
+        // On a read-only server, no dispatcher can report that it is running.
+        Optional<WriteFailure> writeFailure =
+                writes.failure().or(() -> flow == MailFlow.NO_DISPATCHER ? writes.probe() : Optional.empty());
         return visit.page(
                 "overview",
                 visit.text("nav.console"),
-                new OverviewPage(visit, figures, flowOf(visit, figures), acts),
+                new OverviewPage(visit, figures, writeFailure.isPresent() ? MailFlow.DATABASE_BEHIND : flow, writeFailure, acts),
                 true);
     }
 
@@ -107,6 +115,9 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
 
     /** Returns the CSS class of the panel. */
     public String tone() {
+        if (writeFailure.isPresent()) {
+            return "bad";
+        }
         if (showsDelayed()) {
             return "wait";
         }
@@ -119,6 +130,9 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
 
     /** Returns the state in a few words. */
     public String summary() {
+        if (writeFailure.isPresent()) {
+            return visit.text("console.down");
+        }
         if (isAllWell()) {
             return visit.text("console.flows");
         }
@@ -142,6 +156,7 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
     /** Whether resuming or retrying now could help. */
     public boolean offersRetry() {
         return visit.mayChange()
+                && writeFailure.isEmpty()
                 && switch (flow) {
                     case FLOWING, THROTTLED -> usesFallback() || showsDelayed();
                     case NO_DISPATCHER, KEY_MISSING -> false;
@@ -193,6 +208,7 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
     public boolean showsLastError() {
         var relay = figures.now().stats().relay();
         return relay.lastError() != null
+                && writeFailure.isEmpty()
                 && relay.state() != RelayState.REACHABLE
                 && flow != MailFlow.PAUSED
                 && flow != MailFlow.NO_DISPATCHER
@@ -207,6 +223,11 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
 
     /** Returns the key of the headline's text. Its advice has the same key, followed by {@code .do}. */
     public String flowKey() {
-        return "flow." + (lacksServer() ? "NO_SERVER" : flow);
+        return "flow." + writeFailure.map(failure -> failure.cause().name()).orElse(lacksServer() ? "NO_SERVER" : flow.name());
+    }
+
+    /** Whether this process has sent emails that it cannot record. */
+    public boolean warnsAgainstRestart() {
+        return writeFailure.filter(WriteFailure::hasUnwrittenResults).isPresent();
     }
 }

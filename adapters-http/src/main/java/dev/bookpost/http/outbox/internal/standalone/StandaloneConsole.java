@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.writes.WriteStatus;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.MailPreview;
@@ -91,7 +92,8 @@ public final class StandaloneConsole {
             List<String> testFields,
             BiFunction<Map<String, EmailAddress>, Locale, List<ProviderCheck>> sendTest,
             Runnable afterChange,
-            Optional<AlertChannelCheck> alerts) {}
+            Optional<AlertChannelCheck> alerts,
+            WriteStatus writes) {}
 
     /** The model of the layout and of the error page. */
     public record Layout(
@@ -303,6 +305,11 @@ public final class StandaloneConsole {
         @Override
         public Optional<AlertChannelCheck> alerts() {
             return backend.alerts();
+        }
+
+        @Override
+        public WriteStatus writes() {
+            return backend.writes();
         }
 
         @Override

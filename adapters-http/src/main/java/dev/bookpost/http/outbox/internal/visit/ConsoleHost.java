@@ -3,6 +3,7 @@ package dev.bookpost.http.outbox.internal.visit;
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
+import dev.bookpost.application.outbox.internal.writes.WriteStatus;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailPreview;
@@ -26,6 +27,9 @@ public interface ConsoleHost {
 
     /** Returns this process's channel for alerts, if it has one. */
     Optional<AlertChannelCheck> alerts();
+
+    /** Returns whether this process can write to the database. */
+    WriteStatus writes();
 
     /** Returns what composes emails for previews and reads captured ones. */
     MailPreview preview();

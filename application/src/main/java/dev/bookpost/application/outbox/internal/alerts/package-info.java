@@ -41,6 +41,12 @@
  *     <td>At each change, from each process</td>
  *   </tr>
  *   <tr>
+ *     <td>{@code WriteAlert}</td>
+ *     <td>A full disk or a read-only server has refused this process's writes for 30 seconds</td>
+ *     <td>None</td>
+ *     <td>At each change, from each process</td>
+ *   </tr>
+ *   <tr>
  *     <td>{@code ExitAlert}</td>
  *     <td>The last sending process leaves emails that are due or waiting for a retry</td>
  *     <td>{@code left-at-exit}</td>

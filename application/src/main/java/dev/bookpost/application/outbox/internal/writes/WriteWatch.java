@@ -1,0 +1,97 @@
+package dev.bookpost.application.outbox.internal.writes;
+
+import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.OutboxTransactions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes a dispatcher's transactions on to the store, and notices when a full disk or a read-only server refuses them.
+ *
+ * <p>One success does not end such a failure. On a full disk, for example, reads and small updates succeed between the inserts that
+ * fail. It is over once the latest transaction has succeeded and none has been refused for five seconds.
+ */
+@NullMarked
+public final class WriteWatch implements OutboxTransactions, WriteStatus {
+    /** Longer than a dispatcher usually waits before it tries a write again. */
+    private static final Duration OVER_AFTER = Duration.ofSeconds(5);
+
+    private record Refusals(WriteFailure.Cause cause, Instant first, Instant latest) {}
+
+    private final OutboxTransactions store;
+    private final BooleanSupplier hasUnwrittenResults;
+    private final InstantSource clock;
+    private @Nullable Refusals refusals;
+    private volatile boolean hasSucceededSince;
+
+    public WriteWatch(OutboxTransactions store, BooleanSupplier hasUnwrittenResults, InstantSource clock) {
+        this.store = store;
+        this.hasUnwrittenResults = hasUnwrittenResults;
+        this.clock = clock;
+    }
+
+    @Override
+    public <R> R call(Function<OutboxRepository, R> work) {
+        return watch(() -> store.call(work));
+    }
+
+    @Override
+    public boolean renewReport(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
+        return watch(() -> store.renewReport(dispatcher, retryAt, extraLifetime));
+    }
+
+    private <R> R watch(Supplier<R> transaction) {
+        try {
+            R result = transaction.get();
+            hasSucceededSince = true;
+            return result;
+        } catch (RuntimeException e) {
+            WriteFailure.Cause.of(e).ifPresent(this::onRefusal);
+            throw e;
+        }
+    }
+
+    private synchronized void onRefusal(WriteFailure.Cause cause) {
+        Instant now = clock.instant();
+        refusals = new Refusals(cause, current().map(Refusals::first).orElse(now), now);
+        hasSucceededSince = false;
+    }
+
+    private synchronized Optional<Refusals> current() {
+        if (refusals != null
+                && hasSucceededSince
+                && Duration.between(refusals.latest(), clock.instant()).abs().compareTo(OVER_AFTER) > 0) {
+            refusals = null;
+        }
+        return Optional.ofNullable(refusals);
+    }
+
+    @Override
+    public Optional<WriteFailure> failure() {
+        return current().map(now -> new WriteFailure(now.cause(), now.first(), hasUnwrittenResults.getAsBoolean()));
+    }
+
+    /** Whether the server is known to refuse every write. */
+    public boolean isReadOnly() {
+        return current().filter(now -> now.cause() == WriteFailure.Cause.READ_ONLY).isPresent();
+    }
+
+    @Override
+    public Optional<WriteFailure> probe() {
+        try {
+            store.renewReport(UUID.randomUUID(), null, Duration.ZERO);
+            return Optional.empty();
+        } catch (RuntimeException e) {
+            return WriteFailure.Cause.of(e)
+                    .map(cause -> new WriteFailure(cause, clock.instant(), hasUnwrittenResults.getAsBoolean()));
+        }
+    }
+}
