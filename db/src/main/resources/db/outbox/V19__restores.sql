@@ -11,3 +11,6 @@ alter table outbox_dispatcher
     add column if not exists table_oid      bigint,       -- of this table. Loading a dump gives it another one
     add column if not exists default_schema text,         -- of the application's connections
     add column if not exists chose_schema   boolean;      -- whether the application has set the option "schema"
+
+-- The time that the report itself gives, which tells a bounce of an earlier attempt from one of the last.
+alter table email_bounce add column if not exists reported_at timestamptz;

@@ -31,5 +31,15 @@ set @bookpost_ddl = (
 prepare bookpost_ddl from @bookpost_ddl;
 execute bookpost_ddl;
 
+-- The time that the report itself gives, which tells a bounce of an earlier attempt from one of the last.
+set @bookpost_ddl = (
+    select case when count(*) = 0
+        then 'alter table ${prefix}bounce add column reported_at bigint'
+        else 'do 0' end
+    from information_schema.columns
+    where table_schema = database() and table_name = '${prefix}bounce' and column_name = 'reported_at');
+prepare bookpost_ddl from @bookpost_ddl;
+execute bookpost_ddl;
+
 deallocate prepare bookpost_ddl;
 set @bookpost_ddl = null;

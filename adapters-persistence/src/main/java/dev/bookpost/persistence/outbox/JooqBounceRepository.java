@@ -17,8 +17,9 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
+import dev.bookpost.domain.outbox.internal.replies.DatedBounce;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
-import java.util.Comparator;
+import dev.bookpost.persistence.outbox.internal.resend.EarlierBounces;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -37,15 +38,12 @@ public final class JooqBounceRepository implements BounceRepository {
     private static final int MAX_RECENT = 10;
     private static final Field<BounceType> TYPE = EMAIL_BOUNCE.TYPE.convertFrom(BounceType::valueOf);
 
-    /** The most serious bounce of the selected row of {@code EMAIL}, or null. */
-    static final Field<Bounce> OF_EMAIL = multiset(select(TYPE, EMAIL_BOUNCE.STATUS, EMAIL_BOUNCE.RECEIVED_AT)
+    /** The bounces of the selected row of {@code EMAIL}. */
+    static final Field<List<DatedBounce>> OF_EMAIL = multiset(select(TYPE, EMAIL_BOUNCE.STATUS, EMAIL_BOUNCE.RECEIVED_AT, EMAIL_BOUNCE.REPORTED_AT)
                     .from(EMAIL_BOUNCE)
                     .where(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL.ID)))
             .as("bounce")
-            .convertFrom(rows -> rows.stream()
-                    .map(mapping(Bounce::new))
-                    .max(Comparator.comparing(Bounce::type))
-                    .orElse(null));
+            .convertFrom(rows -> rows.map(mapping((type, status, at, reportedAt) -> new DatedBounce(new Bounce(type, status, at), reportedAt))));
 
     private final JdbcTransactions transactions;
 
@@ -94,19 +92,13 @@ public final class JooqBounceRepository implements BounceRepository {
     @Override
     public boolean add(UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
         return transactions.call(db -> {
-            int added = db.insertInto(EMAIL_BOUNCE)
-                    .set(EMAIL_BOUNCE.EMAIL_ID, emailId)
-                    .set(EMAIL_BOUNCE.TYPE, type.name())
-                    .set(EMAIL_BOUNCE.STATUS, status)
-                    .set(EMAIL_BOUNCE.AT_FORWARD, details.isAtForward())
-                    .set(EMAIL_BOUNCE.EXPLANATION, details.explanation())
-                    .set(EMAIL_BOUNCE.LISTED, details.isListed())
-                    .onConflictDoNothing()
-                    .execute();
-            if (added == 0) {
+            boolean isFirst = insert(db, emailId, type, status, details);
+            waitForErasure(db, emailId);
+            if (!isFirst
+                    && !(new EarlierBounces(db, JooqResendRepository.TABLES).deleteIfReplaced(emailId, type, details.reportedAt())
+                            && insert(db, emailId, type, status, details))) {
                 return false;
             }
-            waitForErasure(db, emailId);
             Record2<String, UUID> email = db.select(EMAIL.RECIPIENT, EMAIL.REFERENCE)
                     .from(EMAIL)
                     .where(EMAIL.ID.eq(emailId), EMAIL.RECIPIENT.ne(""))
@@ -118,6 +110,19 @@ public final class JooqBounceRepository implements BounceRepository {
             }
             return true;
         });
+    }
+
+    private static boolean insert(DSLContext db, UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
+        return db.insertInto(EMAIL_BOUNCE)
+                    .set(EMAIL_BOUNCE.EMAIL_ID, emailId)
+                    .set(EMAIL_BOUNCE.TYPE, type.name())
+                    .set(EMAIL_BOUNCE.STATUS, status)
+                    .set(EMAIL_BOUNCE.AT_FORWARD, details.isAtForward())
+                    .set(EMAIL_BOUNCE.EXPLANATION, details.explanation())
+                    .set(EMAIL_BOUNCE.LISTED, details.isListed())
+                    .set(EMAIL_BOUNCE.REPORTED_AT, details.reportedAt())
+.onConflictDoNothing()
+                    .execute() > 0;
     }
 
     /** Takes emails whose recipient has been erased. */

@@ -5,6 +5,8 @@ import static dev.bookpost.persistence.generated.Tables.EMAIL_CAPTURE;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 import static org.jooq.impl.DSL.*;
 
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
@@ -14,6 +16,8 @@ import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.replies.DatedBounce;
+import dev.bookpost.domain.outbox.internal.replies.LastAttempt;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.generated.tables.records.EmailRecord;
 import dev.bookpost.persistence.outbox.internal.StoredJson;
@@ -124,11 +128,15 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
 
     static TrackedMail toTrackedMail(Record selected) {
         EmailRecord row = selected.into(EMAIL);
+        MailState state = MailState.valueOf(row.getState());
+        List<Attempt> log = StoredJson.readLog(row.getLog().data());
+        Bounce bounce = DatedBounce.worstOf(
+                selected.get(JooqBounceRepository.OF_EMAIL),
+                LastAttempt.of(state, row.getUncertain(), row.getEnqueuedAt(), log));
         return new TrackedMail(
                 row.getId(), row.getSeq(), row.getKind(), row.getReference(), row.getGroupKey(), row.getRecipient(),
-                Locale.forLanguageTag(row.getLocale()), MailState.valueOf(row.getState()),
+                Locale.forLanguageTag(row.getLocale()), state,
                 row.get(EMAIL.REASON, Reason.class), row.getAttemptCount(), row.getUncertain(), row.getEnqueuedAt(),
-                row.getNextAttemptAt(), row.getFinishedAt(), StoredJson.readLog(row.getLog().data()),
-                selected.get(JooqBounceRepository.OF_EMAIL), row.getDueAt(), row.getReferenceText());
+                row.getNextAttemptAt(), row.getFinishedAt(), log, bounce, row.getDueAt(), row.getReferenceText());
     }
 }

@@ -168,6 +168,15 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
     }
 
     @Override
+    public Set<UUID> possibleArrivalsAmongDead(List<UUID> ids) {
+        return db.select(EMAIL_OUTBOX.ID)
+                .from(EMAIL_OUTBOX)
+                .where(JooqOutboxRepository.isOneOf(ids))
+                .and(DSL.condition(EMAIL_OUTBOX.UNCERTAIN).or(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.le(JooqResendRepository.RESTORED_AT)))
+                .fetchSet(EMAIL_OUTBOX.ID);
+    }
+
+    @Override
     public Set<UUID> uncertainAmongDead(List<UUID> ids) {
         return db.select(EMAIL_OUTBOX.ID)
                 .from(EMAIL_OUTBOX)

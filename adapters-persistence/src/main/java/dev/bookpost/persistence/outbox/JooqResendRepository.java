@@ -9,6 +9,7 @@ import static dev.bookpost.persistence.generated.Tables.EMAIL_KEPT;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_SUPPRESSION;
 import static dev.bookpost.persistence.generated.Tables.OUTBOX_ACT;
+import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
 
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
@@ -50,6 +51,15 @@ final class JooqResendRepository extends SqlResendRepository {
                     .map(state -> DSL.inline(state.name()))
                     .toList());
 
+    /** The view has no time for a dead email. */
+    private static final Field<Instant> ENDED_AT = DSL.coalesce(
+            EMAIL.FINISHED_AT,
+            DSL.field(DSL.select(EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
+                    .from(EMAIL_OUTBOX)
+                    .where(EMAIL_OUTBOX.ID.eq(EMAIL.ID), DSL.condition(EMAIL_OUTBOX.DEAD))));
+
+    static final Field<Instant> RESTORED_AT = DSL.field(DSL.select(OUTBOX_CONTROL.RESTORED_AT).from(OUTBOX_CONTROL));
+
     static final ResendTables TABLES = new ResendTables(
             new ResendTables.Emails(
                     EMAIL.ID,
@@ -69,6 +79,10 @@ final class JooqResendRepository extends SqlResendRepository {
                     DSL.field(DSL.select(EMAIL_DELIVERY.FAILURE)
                             .from(EMAIL_DELIVERY)
                             .where(EMAIL_DELIVERY.EMAIL_ID.eq(EMAIL.ID)))),
+            new ResendTables.Attempts(
+                    EMAIL.ENQUEUED_AT,
+                    DSL.when(EMAIL.UNCERTAIN.eq(true), EMAIL.LOG.cast(SQLDataType.VARCHAR)).as("uncertain_log"),
+                    ENDED_AT.le(RESTORED_AT)),
             new ResendTables.Kept(
                     EMAIL_KEPT.EMAIL_ID,
                     EMAIL_KEPT.PERIOD_MILLIS,
@@ -95,7 +109,7 @@ final class JooqResendRepository extends SqlResendRepository {
                     EMAIL_BOUNCE.RECEIVED_AT,
                     EMAIL_BOUNCE.AT_FORWARD,
                     EMAIL_BOUNCE.LISTED,
-                    EMAIL_BOUNCE.EXPLANATION),
+                    EMAIL_BOUNCE.EXPLANATION, EMAIL_BOUNCE.REPORTED_AT),
             EMAIL_SUPPRESSION.RECIPIENT,
             NOW);
 

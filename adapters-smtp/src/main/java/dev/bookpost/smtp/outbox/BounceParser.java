@@ -15,6 +15,7 @@ import dev.bookpost.smtp.outbox.internal.bounces.TooComplexException;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -79,7 +80,10 @@ public final class BounceParser {
         }
         try {
             BounceMessage message = new BounceMessage(source);
-            List<DetailedReport> reports = read(message);
+            Instant time = message.timeOfAttempt();
+            List<DetailedReport> reports = read(message).stream()
+                    .map(each -> new DetailedReport(each.report(), each.details().at(time)))
+                    .toList();
             return reports.isEmpty()
                     ? List.of(DetailedReport.of(new BounceReport(null, BounceType.NONE, null, List.of())))
                     : reports;

@@ -91,13 +91,22 @@ public final class RecordBounceUseCase {
                 .filter(code -> bounces.awaits(code, recipient, report.type()))
                 .findFirst();
         if (match.isEmpty()) {
-            boolean isOurs = report.codes().stream().anyMatch(code -> bounces.matches(code, recipient));
-            return isOurs ? Result.ALREADY_RECORDED : processCombined(detailed, recipient);
+            return report.codes().stream()
+                    .filter(code -> bounces.matches(code, recipient))
+                    .findFirst()
+                    .map(code -> processRepeated(code.emailId(), detailed))
+                    .orElseGet(() -> processCombined(detailed, recipient));
         }
         if (report.type() == BounceType.COMPLAINT) {
             onComplaint.accept(recipient); // first, because a recorded report is never handled again
         }
         return add(match.get().emailId(), report.type(), detailed);
+    }
+
+    /** The email has a report of this type. The store keeps the new one in its place if it is about a later attempt. */
+    private Result processRepeated(UUID id, DetailedReport detailed) {
+        BounceType type = detailed.report().type();
+        return type == BounceType.COMPLAINT ? Result.ALREADY_RECORDED : add(id, type, detailed);
     }
 
     /** Any recipient of a combined message could forge a report about another, so it is recorded without any effect. */

@@ -45,7 +45,7 @@ public interface BounceRepository {
     boolean add(UUID emailId, BounceType type, @Nullable String status);
 
     /**
-     * Records a bounce with its details. By default they are dropped.
+     * Records a bounce with its details. By default they are dropped. It may replace the bounce of an earlier attempt.
      *
      * @hidden
      */

@@ -63,7 +63,13 @@ public interface ProblemRepository {
         return List.of();
     }
 
-    /** Returns those of the dead emails that may have arrived. */
+    /** Returns those of the dead emails that may have arrived: the uncertain ones, and those that a restored backup has as dead. */
+    @Internal
+    default Set<UUID> possibleArrivalsAmongDead(List<UUID> ids) {
+        return uncertainAmongDead(ids);
+    }
+
+    /** Returns those of the dead emails that had an attempt without a reply. */
     @Internal
     default Set<UUID> uncertainAmongDead(List<UUID> ids) {
         return Set.of();

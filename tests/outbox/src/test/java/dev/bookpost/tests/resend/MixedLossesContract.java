@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mixes bounces, copies, corrections, dismissals, erasure and retention with two operators, and checks the console after each step. */
-public abstract class MixedLossesContract extends BulkRepairContract {
+public abstract class MixedLossesContract extends RestoredLossContract {
 
     private static final int STEPS = 120;
     private static final List<String> PEOPLE = List.of(ANN, BOB, "eve@mail.example", "joe@mail.example", OPERATOR);

@@ -63,11 +63,12 @@ record DeadActions(BulkForm form) {
 
     private List<SelectionSummary.Item> itemsOf(List<TrackedMail> emails) {
         Set<UUID> setAside = form.visit().operations().losses().setAsideAmong(emails);
+        Set<UUID> possibleArrivals = form.visit().operations().losses().possibleArrivalsAmong(emails);
         return emails.stream()
                 .map(email -> new SelectionSummary.Item(
                         email,
                         form.visit().text(Words.keyOfDeath(email, setAside.contains(email.id()))),
-                        email.uncertain(),
+                        email.uncertain() || possibleArrivals.contains(email.id()),
                         false))
                 .toList();
     }

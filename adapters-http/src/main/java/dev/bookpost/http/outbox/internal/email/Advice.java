@@ -31,9 +31,7 @@ record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppre
             lines.add(words.text("advice.dismissed"));
         }
         keyForOutcome().map(words::text).ifPresent(lines::add);
-        if (email.mail().state() == MailState.DEAD && email.mayHaveArrived()) {
-            lines.add(words.text(email.isSetAside() ? "advice.restored" : "advice.uncertain"));
-        }
+        keyForPossibleArrival().map(words::text).ifPresent(lines::add);
         if (email.loss().isOpen() && email.mail().finishedAt() != null && !hasContents) {
             lines.add(words.text("advice.noContents"));
         }
@@ -48,6 +46,16 @@ record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppre
             lines.add(words.text("advice.listed"));
         }
         return lines;
+    }
+
+    private Optional<String> keyForPossibleArrival() {
+        if (!email.mayHaveArrived()) {
+            return Optional.empty();
+        }
+        if (email.loss().endedBeforeRestore() && !email.mail().uncertain()) {
+            return Optional.of("advice.beforeRestore");
+        }
+        return email.mail().state() == MailState.DEAD ? Optional.of("advice.uncertain") : Optional.empty();
     }
 
     private Optional<String> keyForOutcome() {

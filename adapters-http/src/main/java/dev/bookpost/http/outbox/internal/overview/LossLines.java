@@ -96,7 +96,7 @@ public record LossLines(Visit visit, LossQueries.Summary summary) {
 
     /** Counts the dead emails with this reason that may have arrived. */
     public int possibleArrivals(Reason reason) {
-        return groupOf(reason).map(OpenLosses.Group::uncertain).orElse(0);
+        return groupOf(reason).map(OpenLosses.Group::possibleArrivals).orElse(0);
     }
 
     private Optional<OpenLosses.Group<Reason>> groupOf(Reason reason) {

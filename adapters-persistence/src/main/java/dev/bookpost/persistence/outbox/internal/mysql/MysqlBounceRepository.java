@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
+import dev.bookpost.persistence.outbox.internal.resend.EarlierBounces;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -57,7 +58,11 @@ record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepo
                     .where(EMAIL.ID.eq(emailId))
                     .forUpdate()
                     .fetchOne(EMAIL.RECIPIENT);
-            if (recipient == null || recipient.isEmpty() || isRecorded(db, emailId, type)) {
+            if (recipient == null || recipient.isEmpty()) {
+                return false;
+            }
+            if (isRecorded(db, emailId, type)
+                    && !new EarlierBounces(db, MysqlResendRepository.TABLES).deleteIfReplaced(emailId, type, details.reportedAt())) {
                 return false;
             }
             db.insertInto(BOUNCE)
@@ -67,6 +72,7 @@ record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepo
                     .set(BOUNCE.AT_FORWARD, details.isAtForward())
                     .set(BOUNCE.EXPLANATION, details.explanation())
                     .set(BOUNCE.LISTED, details.isListed())
+                    .set(BOUNCE.REPORTED_AT, details.reportedAt())
                     .set(BOUNCE.RECEIVED_AT, Sql.NOW)
                     .execute();
             if (type == BounceType.HARD) {

@@ -157,6 +157,15 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
     }
 
     @Override
+    public Set<UUID> possibleArrivalsAmongDead(List<UUID> ids) {
+        return db.select(EMAIL.ID)
+                .from(Sql.byKey(db, EMAIL))
+                .where(EMAIL.ID.in(ids))
+                .and(EMAIL.UNCERTAIN.eq(true).or(MysqlResendRepository.TABLES.attempts().endedBeforeRestore()))
+                .fetchSet(EMAIL.ID);
+    }
+
+    @Override
     public Set<UUID> uncertainAmongDead(List<UUID> ids) {
         return db.select(EMAIL.ID)
                 .from(Sql.byKey(db, EMAIL))

@@ -2,6 +2,7 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.BOUNCE;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTENT;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.COPY;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DELIVERY;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
@@ -61,6 +62,12 @@ final class MysqlResendRepository extends SqlResendRepository {
                     EMAIL.NEXT_ATTEMPT_AT,
                     EMAIL.DISMISSED_AT,
                     DSL.field(DSL.select(DELIVERY.FAILURE).from(DELIVERY).where(DELIVERY.EMAIL_ID.eq(EMAIL.ID)))),
+            new ResendTables.Attempts(
+                    EMAIL.ENQUEUED_AT,
+                    DSL.when(EMAIL.UNCERTAIN.eq(true), EMAIL.LOG).as("uncertain_log"),
+                    EMAIL.STATE
+                            .notIn(MailState.PENDING.name(), MailState.SENDING.name(), MailState.PUBLISHED.name())
+                            .and(EMAIL.NEXT_ATTEMPT_AT.le(DSL.select(CONTROL.RESTORED_AT).from(CONTROL)))),
             new ResendTables.Kept(
                     KEPT.EMAIL_ID,
                     KEPT.PERIOD_MILLIS,
@@ -78,7 +85,7 @@ final class MysqlResendRepository extends SqlResendRepository {
                     BOUNCE.RECEIVED_AT,
                     BOUNCE.AT_FORWARD,
                     BOUNCE.LISTED,
-                    BOUNCE.EXPLANATION),
+                    BOUNCE.EXPLANATION, BOUNCE.REPORTED_AT),
             SUPPRESSION.RECIPIENT,
             Sql.NOW);
 

@@ -3,27 +3,28 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.BOUNCE;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
+import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.replies.DatedBounce;
+import dev.bookpost.domain.outbox.internal.replies.LastAttempt;
 import dev.bookpost.persistence.outbox.internal.StoredJson;
 import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.records.EmailRecord;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Result;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Reads emails without their contents, inside an open transaction. */
 @NullMarked
@@ -51,19 +52,17 @@ record TrackedEmails(DSLContext db) {
     }
 
     private List<TrackedMail> track(Result<EmailRecord> rows) {
-        Map<UUID, Bounce> worst = new HashMap<>();
+        Map<UUID, List<DatedBounce>> bounces = new HashMap<>();
         Sql.batches(rows.getValues(EMAIL.ID))
                 .forEach(ids -> db.fetch(BOUNCE, BOUNCE.EMAIL_ID.in(ids))
-                        .forEach(row -> worst.merge(
-                                row.getEmailId(),
-                                new Bounce(BounceType.valueOf(row.getType()), row.getStatus(), row.getReceivedAt()),
-                                BinaryOperator.maxBy(Comparator.comparing(Bounce::type)))));
-        return rows.map(row -> track(row, worst.get(row.getId())));
+                        .forEach(row -> bounces.computeIfAbsent(row.getEmailId(), id -> new ArrayList<>()).add(new DatedBounce(new Bounce(BounceType.valueOf(row.getType()), row.getStatus(), row.getReceivedAt()), row.getReportedAt()))));
+        return rows.map(row -> track(row, bounces.getOrDefault(row.getId(), List.of())));
     }
 
-    private static TrackedMail track(EmailRecord row, @Nullable Bounce bounce) {
+    private static TrackedMail track(EmailRecord row, List<DatedBounce> bounces) {
         MailState state = MailState.valueOf(row.getState());
         boolean isWaiting = state == MailState.PENDING || state == MailState.PUBLISHED;
+        List<Attempt> log = StoredJson.readLog(row.getLog());
         return new TrackedMail(
                 row.getId(),
                 row.getSeq(),
@@ -79,8 +78,8 @@ record TrackedEmails(DSLContext db) {
                 row.getEnqueuedAt(),
                 isWaiting ? row.getNextAttemptAt() : null,
                 EmailWrites.isFinal(state) ? row.getNextAttemptAt() : null,
-                StoredJson.readLog(row.getLog()),
-                bounce,
+                log,
+ DatedBounce.worstOf(bounces, LastAttempt.of(state, row.getUncertain(), row.getEnqueuedAt(), log)),
                 row.getDueAt(),
                 row.getReferenceText());
     }

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
+import dev.bookpost.domain.outbox.internal.replies.LastAttempt;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import java.time.Instant;
 import java.util.Collection;
@@ -18,8 +19,10 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -38,6 +41,7 @@ final class LossStatusQuery {
             EnumSet.of(MailState.PENDING, MailState.SENDING, MailState.PUBLISHED, MailState.SENT);
 
     private final DSLContext db;
+    private final ResendTables tables;
     private final ResendTables.Emails emails;
     private final ResendTables.Outcomes outcomes;
     private final ResendTables.Bounces bounces;
@@ -47,11 +51,13 @@ final class LossStatusQuery {
     private final Field<Instant> repairedUntil;
     private final Field<Integer> uncertainCopies;
     private final Field<UUID> ownLink;
+    private final Field<Integer> beforeRestore;
     private final boolean hasLinks;
 
     /** Takes whether there are any links that this database user may read. */
     LossStatusQuery(DSLContext db, ResendTables tables, boolean hasLinks) {
         this.db = db;
+        this.tables = tables;
         this.hasLinks = hasLinks;
         emails = tables.emails();
         outcomes = tables.outcomes();
@@ -62,6 +68,7 @@ final class LossStatusQuery {
         repairedUntil = (hasLinks ? endOfRepairs() : DSL.inline(null, outcomes.endedAt())).as("repaired_until");
         uncertainCopies = (hasLinks ? countUncertainCopies() : DSL.inline(0)).as("uncertain_copies");
         ownLink = (hasLinks ? links.copyId() : DSL.inline(null, links.copyId())).as("own_link");
+        beforeRestore = DSL.when(tables.attempts().endedBeforeRestore(), DSL.inline(1)).else_(DSL.inline(0)).as("before_restore");
     }
 
     private Field<Instant> endOfRepairs() {
@@ -97,12 +104,11 @@ final class LossStatusQuery {
                 .leftJoin(tableOf(bounces.emailId()))
                 .on(bounces.emailId().eq(emails.id()), bounces.type().ne(BounceType.COMPLAINT.name()));
         Map<UUID, LossStatus> statuses = new HashMap<>();
-        db.select(emails.id(), emails.recipient(), outcomes.state(), outcomes.reason(), outcomes.endedAt())
+        db.select(emails.id(), emails.recipient(), outcomes.reason(), outcomes.endedAt(), beforeRestore)
+.select(tables.lastAttemptColumns())
+.select(bounces.datedColumns())
                 .select(outcomes.dismissedAt(), providerFailure, repairedUntil, uncertainCopies, ownLink)
                 .select(
-                        bounces.type(),
-                        bounces.status(),
-                        bounces.receivedAt(),
                         bounces.atForward(),
                         bounces.listed(),
                         bounces.explanation())
@@ -113,8 +119,23 @@ final class LossStatusQuery {
                                 : joined)
                 .where(emails.id().in(ids))
                 .fetchGroups(emails.id())
-                .forEach((id, rows) -> statuses.put(id, toStatus(rows)));
+                .forEach((id, rows) -> statuses.put(id, toStatus(withoutOutdated(rows))));
         return statuses;
+    }
+
+    /** Leaves out the bounces of earlier attempts. If none is left, the email keeps one row, as if it had never bounced. */
+    private List<Record> withoutOutdated(List<Record> rows) {
+        Record first = rows.getFirst();
+        Optional<LastAttempt> last = tables.readLastAttempt(first);
+        List<Record> counted = rows.stream()
+                .filter(row -> row.get(bounces.type()) == null || bounces.readDated(row).counts(last))
+                .toList();
+        if (!counted.isEmpty()) {
+            return counted;
+        }
+        Stream.of(bounces.type(), bounces.status(), bounces.explanation(), bounces.atForward(), bounces.listed())
+                .forEach(column -> first.set(column, null));
+        return List.of(first);
     }
 
     /** Takes an email's row, once for each of its bounces. */
@@ -130,7 +151,8 @@ final class LossStatusQuery {
                 worst.get(outcomes.dismissedAt()),
                 worst.get(repairedUntil),
                 worst.get(uncertainCopies) > 0,
-                worst.get(ownLink) != null);
+                worst.get(ownLink) != null,
+ worst.get(beforeRestore) == 1);
     }
 
     /** A hard bounce says more than a soft one, unless it has neither a status nor an explanation. Then it only says that the provider has listed the address. */

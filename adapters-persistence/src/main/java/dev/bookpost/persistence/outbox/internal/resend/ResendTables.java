@@ -2,10 +2,17 @@ package dev.bookpost.persistence.outbox.internal.resend;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.bookpost.domain.outbox.Bounce;
+import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EncodedEmail;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.internal.replies.DatedBounce;
+import dev.bookpost.domain.outbox.internal.replies.LastAttempt;
 import dev.bookpost.domain.outbox.internal.resend.StoredContents;
+import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.Field;
@@ -24,6 +31,7 @@ import org.jspecify.annotations.NullMarked;
 public record ResendTables(
         Emails emails,
         Outcomes outcomes,
+        Attempts attempts,
         Kept kept,
         Links links,
         Bounces bounces,
@@ -59,6 +67,28 @@ public record ResendTables(
             Field<Instant> endedAt,
             Field<Instant> dismissedAt,
             Field<String> providerFailure) {}
+
+    /**
+     * What shows whether an email may have been sent more than once, in the table of {@link Emails}.
+     *
+     * @param log as JSON. It is null unless the email is uncertain, because no other email needs it
+     * @param endedBeforeRestore whether the backup that was last restored has it as finished or dead
+     */
+    public record Attempts(Field<Instant> enqueuedAt, Field<String> log, Condition endedBeforeRestore) {}
+
+    /** Returns the columns that {@link #readLastAttempt} needs. */
+    List<Field<?>> lastAttemptColumns() {
+        return List.of(outcomes.state(), outcomes.uncertain(), attempts.enqueuedAt(), attempts.log());
+    }
+
+    Optional<LastAttempt> readLastAttempt(Record row) {
+        String log = row.get(attempts.log());
+        return LastAttempt.of(
+                MailState.valueOf(row.get(outcomes.state())),
+                row.get(outcomes.uncertain()),
+                row.get(attempts.enqueuedAt()),
+                log == null ? List.of() : StoredJson.readLog(log));
+    }
 
     /**
      * The kept contents.
@@ -114,7 +144,18 @@ public record ResendTables(
             Field<Instant> receivedAt,
             Field<Boolean> atForward,
             Field<Boolean> listed,
-            Field<String> explanation) {}
+            Field<String> explanation,
+            Field<Instant> reportedAt) {
+
+        List<Field<?>> datedColumns() {
+            return List.of(type, status, receivedAt, reportedAt);
+        }
+
+        /** Takes a row that has the {@link #datedColumns}. */
+        DatedBounce readDated(Record row) {
+            return new DatedBounce(new Bounce(BounceType.valueOf(row.get(type)), row.get(status), row.get(receivedAt)), row.get(reportedAt));
+        }
+    }
 
     static Table<?> tableOf(TableField<?, ?> column) {
         return requireNonNull(column.getTable());

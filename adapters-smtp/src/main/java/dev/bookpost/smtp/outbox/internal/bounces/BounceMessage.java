@@ -14,10 +14,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UnsupportedEncodingException;
 import java.nio.charset.Charset;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** An incoming message, split into its explanation, its machine-readable report and the original that it quotes. */
 @NullMarked
@@ -92,6 +96,22 @@ public final class BounceMessage {
             return MimeUtility.decodeText(header("Subject"));
         } catch (UnsupportedEncodingException unknownCharset) {
             return header("Subject");
+        }
+    }
+
+    /** Returns when the reporting server got the email, or else when it wrote the report, which can be days later. */
+    public @Nullable Instant timeOfAttempt() throws MessagingException {
+        Instant arrival = parseDate(field(report(), "Arrival-Date"));
+        return arrival != null ? arrival : parseDate(header("Date"));
+    }
+
+    /** A date without a time zone is refused, because it could be wrong by half a day. */
+    private static @Nullable Instant parseDate(String text) {
+        String date = text.replaceFirst("\\(.*", "").replaceAll("\\s+", " ").strip();
+        try {
+            return DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from);
+        } catch (DateTimeException unreadable) {
+            return null;
         }
     }
 

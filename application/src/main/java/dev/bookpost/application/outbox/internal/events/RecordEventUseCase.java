@@ -20,6 +20,7 @@ import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent;
 import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent.Type;
 import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
+import dev.bookpost.domain.outbox.internal.replies.LastAttempt;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -69,7 +70,7 @@ public record RecordEventUseCase(
             }
         }
         // This also matches a complaint whose recipient is masked.
-        RecordBounceUseCase.Result result = recordBounce(event, event.codes());
+        RecordBounceUseCase.Result result = recordBounce(event, event.codes(), null);
         return result == RecordBounceUseCase.Result.RECORDED || result == RecordBounceUseCase.Result.ALREADY_RECORDED;
     }
 
@@ -82,16 +83,17 @@ public record RecordEventUseCase(
                 : event.codes();
     }
 
-    private RecordBounceUseCase.Result recordBounce(DeliveryEvent event, List<TrackingCode> codes) {
+    private RecordBounceUseCase.Result recordBounce(DeliveryEvent event, List<TrackingCode> codes, @Nullable Instant at) {
         return recordBounce.processDetailed(new DetailedReport(
-                new BounceReport(event.recipient(), event.type().bounce(), event.status(), codes), event.details()));
+                new BounceReport(event.recipient(), event.type().bounce(), event.status(), codes), event.details().at(at)));
     }
 
     /**
      * @param ended the email, if the event ended it
      * @param mayBounce false if the event is about an attempt that does not decide the email's fate
+     * @param isOtherAttempt whether the provider's ids show that it is not about the recorded attempt
      */
-    private record Change(@Nullable Mail ended, boolean isFirstDelivery, boolean mayBounce) {}
+    private record Change(@Nullable Mail ended, boolean isFirstDelivery, boolean mayBounce, boolean isOtherAttempt) {}
 
     private void record(TrackingCode code, String provider, DeliveryEvent event) {
         long start = System.nanoTime();
@@ -103,7 +105,8 @@ public record RecordEventUseCase(
             onDelivered.accept(code.emailId());
         }
         if (change.mayBounce()) {
-            recordBounce(event, List.of(code));
+            // A provider may treat a retry as the same message, so an early time alone does not show an earlier attempt.
+            recordBounce(event, List.of(code), change.isOtherAttempt() ? event.at() : null);
         }
     }
 
@@ -119,10 +122,11 @@ public record RecordEventUseCase(
             deliveries.reportExhaustedQuota(accountOf(provider, before), notAfterNow(event.at()));
         }
         if (unfinished.filter(mail -> isOutdated(type, mail, news)).isPresent()) {
-            return new Change(null, false, false);
+            return new Change(null, false, false, false);
         }
-        if (type.isFailure() && before != null && isOtherAttempt(before, news)) {
-            return new Change(null, false, type == Type.SUPPRESSED);
+        boolean isOtherAttempt = isOtherAttempt(before, news);
+        if (type.isFailure() && isOtherAttempt) {
+            return new Change(null, false, type == Type.SUPPRESSED, true);
         }
         Optional<Mail> changed = unfinished.flatMap(
                 mail -> type.isFailure() ? asFailed(mail, event, news) : asSent(mail, provider, event));
@@ -131,10 +135,10 @@ public record RecordEventUseCase(
         Mail ended =
                 changed.filter(mail -> isEnded(unfinished.orElseThrow(), mail)).orElse(null);
         if (type.isFailure() && changed.isPresent()) {
-            return new Change(ended, false, false);
+            return new Change(ended, false, false, false);
         }
         deliveries.merge(Map.of(id, news));
-        return new Change(ended, isFirstDelivery(before, news), true);
+        return new Change(ended, isFirstDelivery(before, news), true, isOtherAttempt);
     }
 
     private static boolean isFirstDelivery(@Nullable Delivery before, Delivery news) {
@@ -146,7 +150,10 @@ public record RecordEventUseCase(
         return state != MailState.PENDING && state != before.progress().state();
     }
 
-    private static boolean isOtherAttempt(Delivery stored, Delivery news) {
+    private static boolean isOtherAttempt(@Nullable Delivery stored, Delivery news) {
+        if (stored == null) {
+            return false;
+        }
         return !stored.provider().startsWith(news.provider())
                 || (stored.providerId() != null
                         && news.providerId() != null
@@ -154,7 +161,7 @@ public record RecordEventUseCase(
     }
 
     private static Optional<Mail> asSent(Mail mail, String provider, DeliveryEvent event) {
-        Reply proof = new Reply(200, "An event from " + provider + " shows that it accepted this email.");
+        Reply proof = new Reply(200, LastAttempt.FROM_EVENT + provider + " shows that it accepted this email.");
         return MailRules.onReportedAcceptance(mail, event.at()).map(progress -> mail.with(progress, proof));
     }
 
@@ -170,7 +177,7 @@ public record RecordEventUseCase(
     }
 
     private static String failurePrefix(Delivery news) {
-        return "An event from " + news.provider() + " says that it did not send "
+        return LastAttempt.FROM_EVENT + news.provider() + " says that it did not send "
                 + Objects.requireNonNullElse(news.providerId(), "this email") + ":";
     }
 

@@ -185,7 +185,7 @@ public record DeadBatches(
                     .forEach(mail -> results.remove(mail.id()));
         }
         if (!takesUncertain && !ids.isEmpty()) {
-            desk.problems().ifPresent(problems -> results.keySet().removeAll(problems.uncertainAmongDead(ids)));
+            desk.problems().ifPresent(problems -> results.keySet().removeAll(problems.possibleArrivalsAmongDead(ids)));
         }
         if (subject != null) {
             results.keySet().retainAll(subject.matching(desk, ids));

@@ -75,6 +75,12 @@ public record LossQueries(DeskTransactions transactions) {
                 : transactions.manage(desk -> desk.internal().restores().setAsideAmong(ids));
     }
 
+    /** Returns those of the dead emails that may have arrived. */
+    public Set<UUID> possibleArrivalsAmong(List<TrackedMail> dead) {
+        List<UUID> ids = dead.stream().map(TrackedMail::id).toList();
+        return ids.isEmpty() ? Set.of() : read(problems -> problems.possibleArrivalsAmongDead(ids), Set.of());
+    }
+
     /** Returns why the email cannot be requeued, if it is dead and cannot. */
     public Optional<MailDesk.Objection> objectionToRequeue(UUID id) {
         return transactions.manage(desk -> RequeueRule.objectionTo(desk, id));

@@ -58,11 +58,18 @@ public record LostEmails(
                 undelivered.stream().filter(email -> !email.at().isAfter(time)).toList());
     }
 
-    /** Returns the dead emails that may have arrived. */
+    /** Returns the dead emails that had an attempt without a reply. */
     Set<UUID> uncertainDeaths(ProblemRepository problems) {
         return deaths.isEmpty()
                 ? Set.of()
                 : problems.uncertainAmongDead(deaths.stream().map(Death::id).toList());
+    }
+
+    /** Returns the dead emails that may have arrived. */
+    Set<UUID> possibleArrivals(ProblemRepository problems) {
+        return deaths.isEmpty()
+                ? Set.of()
+                : problems.possibleArrivalsAmongDead(deaths.stream().map(Death::id).toList());
     }
 
     /** Returns the losses that concern only their own mailbox. */

@@ -1,5 +1,9 @@
 package dev.bookpost.domain.outbox.internal.replies;
 
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -11,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param explanation the server's own words, or null. A stranger wrote them, so they never go into a log or an alert
  * @param isAtForward whether the recipient's address exists, and forwards to the one that failed
  * @param isListed whether the provider has the address on its own suppression list, as it does after any bounce that it calls permanent
+ * @param reportedAt the time that the report gives for the attempt, by its own server's clock, or null
  */
 @NullMarked
-public record BounceDetails(@Nullable String explanation, boolean isAtForward, boolean isListed) {
+public record BounceDetails(@Nullable String explanation, boolean isAtForward, boolean isListed, @Nullable Instant reportedAt) {
 
     public static final BounceDetails NONE = new BounceDetails(null, false, false);
 
+    private static final Instant LATEST_TIME = Instant.parse("9999-01-01T00:00:00Z");
     private static final int MAX_LENGTH = 500;
     private static final int MOST_READ = 4 * MAX_LENGTH;
     private static final Pattern SPACE = Pattern.compile("[\\s\\p{Cc}]+");
@@ -29,6 +35,17 @@ public record BounceDetails(@Nullable String explanation, boolean isAtForward, b
 
     /** Folding a header can put a space between a link's last parameter and its value. */
     private static final Pattern FOLDED_LINK = Pattern.compile("([?&]\\w+=) ");
+
+    /** Returns details without a time. */
+    public BounceDetails(@Nullable String explanation, boolean isAtForward, boolean isListed) {
+        this(explanation, isAtForward, isListed, null);
+    }
+
+    /** Returns the same details with this time, in whole seconds. One that no database could store is left out. */
+    public BounceDetails at(@Nullable Instant time) {
+        boolean isStorable = time != null && time.isAfter(Instant.EPOCH) && time.isBefore(LATEST_TIME);
+        return new BounceDetails(explanation, isAtForward, isListed, isStorable ? requireNonNull(time).truncatedTo(ChronoUnit.SECONDS) : null);
+    }
 
     /** Takes a Diagnostic-Code, or a provider's field that holds one. Other text of a report could quote the email. */
     public static BounceDetails of(String diagnostic, boolean isAtForward, boolean isListed) {

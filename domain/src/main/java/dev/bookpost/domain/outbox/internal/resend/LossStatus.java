@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param repairedUntil null if no later copy repairs it, and {@link #STILL_REPAIRED} if one does. If all were discarded, this is when
  *     the last one was
  * @param hasUncertainCopy whether one of those copies had an attempt without a reply
+ * @param endedBeforeRestore whether a restored backup has it as finished or dead. Someone may have resent it since that backup
  */
 @NullMarked
 public record LossStatus(
@@ -30,10 +31,11 @@ public record LossStatus(
         @Nullable Instant dismissedAt,
         @Nullable Instant repairedUntil,
         boolean hasUncertainCopy,
-        boolean isCopy) {
+        boolean isCopy,
+        boolean endedBeforeRestore) {
 
     /** That of an email about which nothing is known. */
-    public static final LossStatus NONE = new LossStatus(null, BounceDetails.NONE, null, null, false, false);
+    public static final LossStatus NONE = new LossStatus(null, BounceDetails.NONE, null, null, false, false, false);
 
     public static final Instant STILL_REPAIRED = Instant.parse("9999-01-01T00:00:00Z");
 
@@ -64,6 +66,7 @@ public record LossStatus(
         boolean countsAsSent = email.state() == MailState.SENT && !email.bounced();
         return (email.uncertain() && !countsAsSent)
                 || (hasUncertainCopy && isOpen())
+                || (endedBeforeRestore && (isOpen() || email.state() == MailState.DEAD))
                 || (loss != null && loss.cause().equals(LossCause.FORWARD));
     }
 }
