@@ -34,6 +34,9 @@ public record WriteFailure(Cause cause, Instant since, boolean hasUnwrittenResul
                 1836, READ_ONLY, // ER_READ_ONLY_MODE
                 1874, READ_ONLY); // ER_INNODB_READ_ONLY
 
+        /** MySQL's driver refuses an update in a read-only session by itself, and has no code for that. */
+        private static final String DRIVER_REFUSAL = "Connection is read-only";
+
         /** Returns nothing for any other failure. */
         static Optional<Cause> of(Throwable failure) {
             return Causes.of(failure).stream()
@@ -41,12 +44,15 @@ public record WriteFailure(Cause cause, Instant since, boolean hasUnwrittenResul
                     .findFirst();
         }
 
-        /** Only general errors are read for their words, because others can quote an email. */
+        /** Only general errors are searched for words, because others can quote an email. */
         private static Optional<Cause> ofOne(Throwable error) {
             boolean isGeneral = error instanceof SQLException sql && "HY000".equals(sql.getSQLState());
             if ((isGeneral || error instanceof IOException)
                     && String.valueOf(error.getMessage()).contains("No space left on device")) {
                 return Optional.of(DISK_FULL);
+            }
+            if (error instanceof SQLException && String.valueOf(error.getMessage()).startsWith(DRIVER_REFUSAL)) {
+                return Optional.of(READ_ONLY);
             }
             return error instanceof SQLException sql
                     ? Optional.ofNullable(
