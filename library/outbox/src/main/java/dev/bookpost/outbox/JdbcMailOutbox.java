@@ -14,7 +14,6 @@ import dev.bookpost.application.outbox.internal.events.ReceiveEventsUseCase;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.application.outbox.internal.removals.RemovalLog;
-import dev.bookpost.application.outbox.internal.writes.WriteStatus;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BounceType;
@@ -80,7 +79,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     private final LibraryStore store;
     private final LibraryWiring wiring;
     private final ProviderWiring providers;
-    private final OutboxRuntime runtime;
+    final OutboxRuntime runtime;
     private final RecordBounceUseCase recordBounce;
     private final DispatchObserver observer;
     private final ReceiveEventsUseCase events;
@@ -310,10 +309,6 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     Optional<AlertChannelCheck> alertCheck() {
         return Optional.ofNullable(wiring.alerts())
                 .map(channel -> new AlertChannelCheck(channel, store.alerts(), clock));
-    }
-
-    WriteStatus writes() {
-        return runtime.writes();
     }
 
     LibraryWiring wiring() {

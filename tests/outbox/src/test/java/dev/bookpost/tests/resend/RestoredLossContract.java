@@ -34,8 +34,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** After a restore, Resend all repeats no email that may have arrived, on every database. */
 abstract class RestoredLossContract extends BulkRepairContract {
 
+    private boolean isPostgres() {
+        return database.url.startsWith("jdbc:postgresql");
+    }
+
     private void setRestoredAt(Instant time) {
-        boolean isPostgres = database.url.startsWith("jdbc:postgresql");
+        boolean isPostgres = isPostgres();
         String value = time == null ? "null" : isPostgres ? "'" + time + "'" : "" + ChronoUnit.MICROS.between(Instant.EPOCH, time);
         String table = isPostgres ? "bookpost.outbox_control" : "bookpost_control";
         Jdbc.query(database.pool, "update " + table + " set restored_at = " + value);
@@ -157,6 +161,7 @@ abstract class RestoredLossContract extends BulkRepairContract {
     void an_early_event_is_about_an_earlier_attempt_only_if_it_has_another_id(String providerId) {
         Mail email = setAside();
         sendAgain(email);
+        Jdbc.query(database.pool, "delete from bookpost" + (isPostgres() ? ".email_delivery" : "_delivery"));
         database.store.call(tx -> {
             tx.deliveries().orElseThrow().merge(Map.of(email.id(), new Delivery("resend", "last-id", null, null)));
             return true;

@@ -55,7 +55,9 @@ record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppre
         if (email.loss().endedBeforeRestore() && !email.mail().uncertain()) {
             return Optional.of("advice.beforeRestore");
         }
-        return email.mail().state() == MailState.DEAD ? Optional.of("advice.uncertain") : Optional.empty();
+        return email.mail().state() == MailState.DEAD
+                ? Optional.of(email.isSetAside() ? "advice.restored" : "advice.uncertain")
+                : Optional.empty();
     }
 
     private Optional<String> keyForOutcome() {

@@ -1,13 +1,16 @@
 package dev.bookpost.application.outbox.internal.writes;
 
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -44,8 +47,13 @@ public final class WriteWatch implements OutboxTransactions, WriteStatus {
     }
 
     @Override
-    public boolean renewReport(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
-        return watch(() -> store.renewReport(dispatcher, retryAt, extraLifetime));
+    public HeartbeatReply writeHeartbeat(UUID dispatcher, DispatcherReport report, Consumer<OutboxRepository> otherWork) {
+        return watch(() -> store.writeHeartbeat(dispatcher, report, otherWork));
+    }
+
+    @Override
+    public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
+        return watch(() -> store.renewHeartbeat(dispatcher, retryAt, extraLifetime));
     }
 
     private <R> R watch(Supplier<R> transaction) {
@@ -87,7 +95,7 @@ public final class WriteWatch implements OutboxTransactions, WriteStatus {
     @Override
     public Optional<WriteFailure> probe() {
         try {
-            store.renewReport(UUID.randomUUID(), null, Duration.ZERO);
+            store.renewHeartbeat(UUID.randomUUID(), null, Duration.ZERO);
             return Optional.empty();
         } catch (RuntimeException e) {
             return WriteFailure.Cause.of(e)
