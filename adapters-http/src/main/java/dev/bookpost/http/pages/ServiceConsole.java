@@ -37,13 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Shows the console to the studio's staff, with the service's accounts, layout and members' names. */
 @NullMarked
 record ServiceConsole(
-        Pages pages,
-        Mails mails,
-        PageFeatures features,
-        boolean hasTestInbox,
-        Context ctx,
-        Page page,
-        Member member)
+        Pages pages, Mails mails, PageFeatures features, boolean hasTestInbox, Context ctx, Page page, Member member)
         implements ConsoleHost {
 
     private static final String PATH = "/console";

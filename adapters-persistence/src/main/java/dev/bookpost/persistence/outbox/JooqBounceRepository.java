@@ -39,11 +39,13 @@ public final class JooqBounceRepository implements BounceRepository {
     private static final Field<BounceType> TYPE = EMAIL_BOUNCE.TYPE.convertFrom(BounceType::valueOf);
 
     /** The bounces of the selected row of {@code EMAIL}. */
-    static final Field<List<DatedBounce>> OF_EMAIL = multiset(select(TYPE, EMAIL_BOUNCE.STATUS, EMAIL_BOUNCE.RECEIVED_AT, EMAIL_BOUNCE.REPORTED_AT)
-                    .from(EMAIL_BOUNCE)
-                    .where(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL.ID)))
+    static final Field<List<DatedBounce>> OF_EMAIL = multiset(
+                    select(TYPE, EMAIL_BOUNCE.STATUS, EMAIL_BOUNCE.RECEIVED_AT, EMAIL_BOUNCE.REPORTED_AT)
+                            .from(EMAIL_BOUNCE)
+                            .where(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL.ID)))
             .as("bounce")
-            .convertFrom(rows -> rows.map(mapping((type, status, at, reportedAt) -> new DatedBounce(new Bounce(type, status, at), reportedAt))));
+            .convertFrom(rows -> rows.map(mapping(
+                    (type, status, at, reportedAt) -> new DatedBounce(new Bounce(type, status, at), reportedAt))));
 
     private final JdbcTransactions transactions;
 
@@ -95,7 +97,8 @@ public final class JooqBounceRepository implements BounceRepository {
             boolean isFirst = insert(db, emailId, type, status, details);
             waitForErasure(db, emailId);
             if (!isFirst
-                    && !(new EarlierBounces(db, JooqResendRepository.TABLES).deleteIfReplaced(emailId, type, details.reportedAt())
+                    && !(new EarlierBounces(db, JooqResendRepository.TABLES)
+                                    .deleteIfReplaced(emailId, type, details.reportedAt())
                             && insert(db, emailId, type, status, details))) {
                 return false;
             }
@@ -112,17 +115,19 @@ public final class JooqBounceRepository implements BounceRepository {
         });
     }
 
-    private static boolean insert(DSLContext db, UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
+    private static boolean insert(
+            DSLContext db, UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
         return db.insertInto(EMAIL_BOUNCE)
-                    .set(EMAIL_BOUNCE.EMAIL_ID, emailId)
-                    .set(EMAIL_BOUNCE.TYPE, type.name())
-                    .set(EMAIL_BOUNCE.STATUS, status)
-                    .set(EMAIL_BOUNCE.AT_FORWARD, details.isAtForward())
-                    .set(EMAIL_BOUNCE.EXPLANATION, details.explanation())
-                    .set(EMAIL_BOUNCE.LISTED, details.isListed())
-                    .set(EMAIL_BOUNCE.REPORTED_AT, details.reportedAt())
-.onConflictDoNothing()
-                    .execute() > 0;
+                        .set(EMAIL_BOUNCE.EMAIL_ID, emailId)
+                        .set(EMAIL_BOUNCE.TYPE, type.name())
+                        .set(EMAIL_BOUNCE.STATUS, status)
+                        .set(EMAIL_BOUNCE.AT_FORWARD, details.isAtForward())
+                        .set(EMAIL_BOUNCE.EXPLANATION, details.explanation())
+                        .set(EMAIL_BOUNCE.LISTED, details.isListed())
+                        .set(EMAIL_BOUNCE.REPORTED_AT, details.reportedAt())
+                        .onConflictDoNothing()
+                        .execute()
+                > 0;
     }
 
     /** Takes emails whose recipient has been erased. */

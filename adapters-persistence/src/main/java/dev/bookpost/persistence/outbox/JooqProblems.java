@@ -172,7 +172,8 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
         return db.select(EMAIL_OUTBOX.ID)
                 .from(EMAIL_OUTBOX)
                 .where(JooqOutboxRepository.isOneOf(ids))
-                .and(DSL.condition(EMAIL_OUTBOX.UNCERTAIN).or(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.le(JooqResendRepository.RESTORED_AT)))
+                .and(DSL.condition(EMAIL_OUTBOX.UNCERTAIN)
+                        .or(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.le(JooqResendRepository.RESTORED_AT)))
                 .fetchSet(EMAIL_OUTBOX.ID);
     }
 

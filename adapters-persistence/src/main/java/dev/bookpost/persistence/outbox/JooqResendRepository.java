@@ -58,7 +58,8 @@ final class JooqResendRepository extends SqlResendRepository {
                     .from(EMAIL_OUTBOX)
                     .where(EMAIL_OUTBOX.ID.eq(EMAIL.ID), DSL.condition(EMAIL_OUTBOX.DEAD))));
 
-    static final Field<Instant> RESTORED_AT = DSL.field(DSL.select(OUTBOX_CONTROL.RESTORED_AT).from(OUTBOX_CONTROL));
+    static final Field<Instant> RESTORED_AT =
+            DSL.field(DSL.select(OUTBOX_CONTROL.RESTORED_AT).from(OUTBOX_CONTROL));
 
     static final ResendTables TABLES = new ResendTables(
             new ResendTables.Emails(
@@ -81,7 +82,8 @@ final class JooqResendRepository extends SqlResendRepository {
                             .where(EMAIL_DELIVERY.EMAIL_ID.eq(EMAIL.ID)))),
             new ResendTables.Attempts(
                     EMAIL.ENQUEUED_AT,
-                    DSL.when(EMAIL.UNCERTAIN.eq(true), EMAIL.LOG.cast(SQLDataType.VARCHAR)).as("uncertain_log"),
+                    DSL.when(EMAIL.UNCERTAIN.eq(true), EMAIL.LOG.cast(SQLDataType.VARCHAR))
+                            .as("uncertain_log"),
                     ENDED_AT.le(RESTORED_AT)),
             new ResendTables.Kept(
                     EMAIL_KEPT.EMAIL_ID,
@@ -109,7 +111,8 @@ final class JooqResendRepository extends SqlResendRepository {
                     EMAIL_BOUNCE.RECEIVED_AT,
                     EMAIL_BOUNCE.AT_FORWARD,
                     EMAIL_BOUNCE.LISTED,
-                    EMAIL_BOUNCE.EXPLANATION, EMAIL_BOUNCE.REPORTED_AT),
+                    EMAIL_BOUNCE.EXPLANATION,
+                    EMAIL_BOUNCE.REPORTED_AT),
             EMAIL_SUPPRESSION.RECIPIENT,
             NOW);
 

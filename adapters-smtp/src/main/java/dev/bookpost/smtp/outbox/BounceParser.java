@@ -82,7 +82,8 @@ public final class BounceParser {
             BounceMessage message = new BounceMessage(source);
             Instant time = message.timeOfAttempt();
             List<DetailedReport> reports = read(message).stream()
-                    .map(each -> new DetailedReport(each.report(), each.details().at(time)))
+                    .map(each ->
+                            new DetailedReport(each.report(), each.details().at(time)))
                     .toList();
             return reports.isEmpty()
                     ? List.of(DetailedReport.of(new BounceReport(null, BounceType.NONE, null, List.of())))

@@ -8,6 +8,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** The optional parts of this process that its pages show. */
 @NullMarked
-public record PageFeatures(Optional<AlertChannelCheck> alerts, WriteStatus writes, boolean hasEventWebhook, Optional<Tour> tour) {
-    public static final PageFeatures NONE = new PageFeatures(Optional.empty(), WriteStatus.UNKNOWN, false, Optional.empty());
+public record PageFeatures(
+        Optional<AlertChannelCheck> alerts, WriteStatus writes, boolean hasEventWebhook, Optional<Tour> tour) {
+    public static final PageFeatures NONE =
+            new PageFeatures(Optional.empty(), WriteStatus.UNKNOWN, false, Optional.empty());
 }

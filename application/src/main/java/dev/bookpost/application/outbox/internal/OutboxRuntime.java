@@ -112,8 +112,8 @@ public final class OutboxRuntime implements AutoCloseable {
         this.clock = clock;
         keeping = KeepPolicy.of(options.keepContents(), options.retention(), serviceKinds);
         writes = new WriteWatch(new CheckedTransactions(store, restores), this::hasUnwrittenResults, clock);
-        transactions =
-                new DispatchTransactions(writes, options.recipientLimit(), new ContentKeeper(keeping, System::nanoTime));
+        transactions = new DispatchTransactions(
+                writes, options.recipientLimit(), new ContentKeeper(keeping, System::nanoTime));
         drain = new Drain(store, clock);
         work = new WorkTracker(store, options.dispatching().poll());
         stats = new CachedStats<>(this::readStats, System::nanoTime);
@@ -203,7 +203,8 @@ public final class OutboxRuntime implements AutoCloseable {
         }
         if (work.isStarted()) {
             running.add(alerts); // its last check comes while the dispatchers still report their state
-            // On a read-only server they could record nothing, and would blame the missing heartbeats once it accepts writes.
+            // On a read-only server they could record nothing, and would blame the missing heartbeats once it accepts
+            // writes.
             running.every(CHECK_PERIOD, () -> work.isAlertCheckDue() && !writes.isReadOnly(), work::checkAlerts);
         }
     }

@@ -40,7 +40,11 @@ public abstract class ReadOnlyServerContract extends StoreFixture {
                 return connection;
             }
         };
-        return MailOutbox.builder(server).skipMigrations().gateway(gateway).from("hello@shop.example").build();
+        return MailOutbox.builder(server)
+                .skipMigrations()
+                .gateway(gateway)
+                .from("hello@shop.example")
+                .build();
     }
 
     @Test
@@ -56,7 +60,9 @@ public abstract class ReadOnlyServerContract extends StoreFixture {
             sender.start();
 
             Eventually.until(() -> console.page("/").contains(WARNING));
-            assertThat(console.page("/")).contains("Sending has stopped", READ_ONLY).doesNotContain("Retry now");
+            assertThat(console.page("/"))
+                    .contains("Sending has stopped", READ_ONLY)
+                    .doesNotContain("Retry now");
 
             isReadOnly = false;
             Eventually.until(() -> console.page("/").contains("Sending normally"));

@@ -40,7 +40,9 @@ abstract class RestoredLossContract extends BulkRepairContract {
 
     private void setRestoredAt(Instant time) {
         boolean isPostgres = isPostgres();
-        String value = time == null ? "null" : isPostgres ? "'" + time + "'" : "" + ChronoUnit.MICROS.between(Instant.EPOCH, time);
+        String value = time == null
+                ? "null"
+                : isPostgres ? "'" + time + "'" : "" + ChronoUnit.MICROS.between(Instant.EPOCH, time);
         String table = isPostgres ? "bookpost.outbox_control" : "bookpost_control";
         Jdbc.query(database.pool, "update " + table + " set restored_at = " + value);
     }
@@ -71,7 +73,8 @@ abstract class RestoredLossContract extends BulkRepairContract {
     }
 
     private static String dated(Duration ago) {
-        return DateTimeFormatter.RFC_1123_DATE_TIME.format(Instant.now().minus(ago).atOffset(ZoneOffset.ofHours(9))) + " (KST)";
+        return DateTimeFormatter.RFC_1123_DATE_TIME.format(
+                        Instant.now().minus(ago).atOffset(ZoneOffset.ofHours(9))) + " (KST)";
     }
 
     private boolean readBounce(Mail email, String status, String date) {
@@ -147,10 +150,14 @@ abstract class RestoredLossContract extends BulkRepairContract {
     void a_late_report_is_judged_by_when_its_server_got_the_email() throws IOException {
         Mail email = setAside();
         sendAgain(email);
-        String report = new String(DeliveryReports.about(email, ANN, "4.4.7", "Gave up").readAllBytes(), UTF_8)
-                .replace("Original-Recipient", "Arrival-Date: " + dated(Duration.ofHours(20)) + "\n\nOriginal-Recipient");
+        String report = new String(
+                        DeliveryReports.about(email, ANN, "4.4.7", "Gave up").readAllBytes(), UTF_8)
+                .replace(
+                        "Original-Recipient",
+                        "Arrival-Date: " + dated(Duration.ofHours(20)) + "\n\nOriginal-Recipient");
 
-        assertThat(outbox.readBounce(new ByteArrayInputStream(("Date: " + dated(Duration.ZERO) + "\n" + report).getBytes(UTF_8))))
+        assertThat(outbox.readBounce(
+                        new ByteArrayInputStream(("Date: " + dated(Duration.ZERO) + "\n" + report).getBytes(UTF_8))))
                 .isTrue();
 
         assertThat(losses.undelivered()).isEmpty();
@@ -169,10 +176,18 @@ abstract class RestoredLossContract extends BulkRepairContract {
         String tag = new TrackingCode(email.id(), email.trackingId()).text().replace('.', '_');
 
         try (StandIn resend = StandIn.of("resend");
-                JdbcMailOutbox receiver = MailOutbox.builderFor(database.store).url(resend.url()).from("hello@shop.example").build()) {
-            String json = resend.eventJson(StandIn.Event.SOFT_BOUNCE, new StandIn.Email(providerId, ANN, tag), Instant.now().minus(Duration.ofHours(2))).toString();
+                JdbcMailOutbox receiver = MailOutbox.builderFor(database.store)
+                        .url(resend.url())
+                        .from("hello@shop.example")
+                        .build()) {
+            String json = resend.eventJson(
+                            StandIn.Event.SOFT_BOUNCE,
+                            new StandIn.Email(providerId, ANN, tag),
+                            Instant.now().minus(Duration.ofHours(2)))
+                    .toString();
             Webhook request = resend.sign(json, Instant.now());
-            assertThat(receiver.receiveWebhook("resend", request::header, new ByteArrayInputStream(request.bytes()))).isEqualTo(200);
+            assertThat(receiver.receiveWebhook("resend", request::header, new ByteArrayInputStream(request.bytes())))
+                    .isEqualTo(200);
         }
 
         assertThat(database.store.bounces().count(BounceType.SOFT)).isOne();
@@ -204,7 +219,8 @@ abstract class RestoredLossContract extends BulkRepairContract {
                 .map(row -> UUID.fromString(row.substring(1, 37)))
                 .containsExactlyInAnyOrder(known, readLater);
         assertThat(console.page("/mails/" + known)).contains("May have arrived", "restored from a backup");
-        assertThat(console.page("/mails/" + fresh) + console.page("/mails/" + arrived)).doesNotContain("ay have arrived");
+        assertThat(console.page("/mails/" + fresh) + console.page("/mails/" + arrived))
+                .doesNotContain("ay have arrived");
         String question = losses.ask("do=resend-all");
         assertThat(question).contains("2 may have arrived already");
         losses.confirm(question, "");
@@ -226,7 +242,9 @@ abstract class RestoredLossContract extends BulkRepairContract {
         assertThat(overview()).containsOnlyOnce("may have arrived").contains("1 may have arrived", "dead-GIVEN_UP");
         assertThat(console.page("/mails?state=DEAD")).containsOnlyOnce("May have arrived");
         assertThat(console.page("/export?state=DEAD")).containsOnlyOnce("may have arrived");
-        assertThat(console.page("/mails/" + old)).contains("restored from a backup").doesNotContain("no reply");
+        assertThat(console.page("/mails/" + old))
+                .contains("restored from a backup")
+                .doesNotContain("no reply");
         String question = losses.ask("do=requeue-all");
         assertThat(question).contains("2 will be sent now", "1 may have arrived");
         losses.confirm(question, "");

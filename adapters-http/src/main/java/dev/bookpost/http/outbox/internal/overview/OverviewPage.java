@@ -29,7 +29,12 @@ import java.util.Optional;
  * @param writeFailure why this process cannot write. It replaces the cause that the figures suggest
  * @param acts none when the page only refreshes itself
  */
-public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow, Optional<WriteFailure> writeFailure, List<MailDesk.Change> acts) {
+public record OverviewPage(
+        Visit visit,
+        Overviews.Figures figures,
+        MailFlow flow,
+        Optional<WriteFailure> writeFailure,
+        List<MailDesk.Change> acts) {
 
     private static final int MINUTES = 60;
 
@@ -45,7 +50,8 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
         return visit.page(
                 "overview",
                 visit.text("nav.console"),
-                new OverviewPage(visit, figures, writeFailure.isPresent() ? MailFlow.DATABASE_BEHIND : flow, writeFailure, acts),
+                new OverviewPage(
+                        visit, figures, writeFailure.isPresent() ? MailFlow.DATABASE_BEHIND : flow, writeFailure, acts),
                 true);
     }
 
@@ -223,7 +229,8 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
 
     /** Returns the key of the headline's text. Its advice has the same key, followed by {@code .do}. */
     public String flowKey() {
-        return "flow." + writeFailure.map(failure -> failure.cause().name()).orElse(lacksServer() ? "NO_SERVER" : flow.name());
+        return "flow."
+                + writeFailure.map(failure -> failure.cause().name()).orElse(lacksServer() ? "NO_SERVER" : flow.name());
     }
 
     /** Whether this process has sent emails that it cannot record. */

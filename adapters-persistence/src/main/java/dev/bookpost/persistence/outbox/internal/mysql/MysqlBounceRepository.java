@@ -62,7 +62,8 @@ record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepo
                 return false;
             }
             if (isRecorded(db, emailId, type)
-                    && !new EarlierBounces(db, MysqlResendRepository.TABLES).deleteIfReplaced(emailId, type, details.reportedAt())) {
+                    && !new EarlierBounces(db, MysqlResendRepository.TABLES)
+                            .deleteIfReplaced(emailId, type, details.reportedAt())) {
                 return false;
             }
             db.insertInto(BOUNCE)

@@ -161,7 +161,9 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
         return db.select(EMAIL.ID)
                 .from(Sql.byKey(db, EMAIL))
                 .where(EMAIL.ID.in(ids))
-                .and(EMAIL.UNCERTAIN.eq(true).or(MysqlResendRepository.TABLES.attempts().endedBeforeRestore()))
+                .and(EMAIL.UNCERTAIN
+                        .eq(true)
+                        .or(MysqlResendRepository.TABLES.attempts().endedBeforeRestore()))
                 .fetchSet(EMAIL.ID);
     }
 

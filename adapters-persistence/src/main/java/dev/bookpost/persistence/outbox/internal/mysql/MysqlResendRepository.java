@@ -67,7 +67,8 @@ final class MysqlResendRepository extends SqlResendRepository {
                     DSL.when(EMAIL.UNCERTAIN.eq(true), EMAIL.LOG).as("uncertain_log"),
                     EMAIL.STATE
                             .notIn(MailState.PENDING.name(), MailState.SENDING.name(), MailState.PUBLISHED.name())
-                            .and(EMAIL.NEXT_ATTEMPT_AT.le(DSL.select(CONTROL.RESTORED_AT).from(CONTROL)))),
+                            .and(EMAIL.NEXT_ATTEMPT_AT.le(
+                                    DSL.select(CONTROL.RESTORED_AT).from(CONTROL)))),
             new ResendTables.Kept(
                     KEPT.EMAIL_ID,
                     KEPT.PERIOD_MILLIS,
@@ -85,7 +86,8 @@ final class MysqlResendRepository extends SqlResendRepository {
                     BOUNCE.RECEIVED_AT,
                     BOUNCE.AT_FORWARD,
                     BOUNCE.LISTED,
-                    BOUNCE.EXPLANATION, BOUNCE.REPORTED_AT),
+                    BOUNCE.EXPLANATION,
+                    BOUNCE.REPORTED_AT),
             SUPPRESSION.RECIPIENT,
             Sql.NOW);
 

@@ -55,7 +55,13 @@ record TrackedEmails(DSLContext db) {
         Map<UUID, List<DatedBounce>> bounces = new HashMap<>();
         Sql.batches(rows.getValues(EMAIL.ID))
                 .forEach(ids -> db.fetch(BOUNCE, BOUNCE.EMAIL_ID.in(ids))
-                        .forEach(row -> bounces.computeIfAbsent(row.getEmailId(), id -> new ArrayList<>()).add(new DatedBounce(new Bounce(BounceType.valueOf(row.getType()), row.getStatus(), row.getReceivedAt()), row.getReportedAt()))));
+                        .forEach(row -> bounces.computeIfAbsent(row.getEmailId(), id -> new ArrayList<>())
+                                .add(new DatedBounce(
+                                        new Bounce(
+                                                BounceType.valueOf(row.getType()),
+                                                row.getStatus(),
+                                                row.getReceivedAt()),
+                                        row.getReportedAt()))));
         return rows.map(row -> track(row, bounces.getOrDefault(row.getId(), List.of())));
     }
 
@@ -79,7 +85,7 @@ record TrackedEmails(DSLContext db) {
                 isWaiting ? row.getNextAttemptAt() : null,
                 EmailWrites.isFinal(state) ? row.getNextAttemptAt() : null,
                 log,
- DatedBounce.worstOf(bounces, LastAttempt.of(state, row.getUncertain(), row.getEnqueuedAt(), log)),
+                DatedBounce.worstOf(bounces, LastAttempt.of(state, row.getUncertain(), row.getEnqueuedAt(), log)),
                 row.getDueAt(),
                 row.getReferenceText());
     }

@@ -27,16 +27,23 @@ public record EarlierBounces(DSLContext db, ResendTables tables) {
                 .select(tables.lastAttemptColumns())
                 .select(now)
                 .from(tableOf(bounces.emailId()), tableOf(tables.emails().id()))
-                .where(isStored, tables.emails().id().eq(emailId), tables.outcomes().uncertain().eq(true))
+                .where(
+                        isStored,
+                        tables.emails().id().eq(emailId),
+                        tables.outcomes().uncertain().eq(true))
                 .fetchOne();
         if (row == null || type == BounceType.COMPLAINT) {
             return false;
         }
         DatedBounce stored = bounces.readDated(row);
-        return new DatedBounce(new Bounce(type, null, row.get(now)), reportedAt).replaces(stored, tables.readLastAttempt(row))
+        return new DatedBounce(new Bounce(type, null, row.get(now)), reportedAt)
+                        .replaces(stored, tables.readLastAttempt(row))
                 // Another process may have replaced it meanwhile.
                 && db.deleteFrom(tableOf(bounces.emailId()))
-                                .where(isStored, bounces.receivedAt().eq(stored.bounce().at()))
-                                .execute() > 0;
+                                .where(
+                                        isStored,
+                                        bounces.receivedAt().eq(stored.bounce().at()))
+                                .execute()
+                        > 0;
     }
 }

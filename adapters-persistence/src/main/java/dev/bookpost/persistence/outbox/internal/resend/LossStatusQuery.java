@@ -68,7 +68,9 @@ final class LossStatusQuery {
         repairedUntil = (hasLinks ? endOfRepairs() : DSL.inline(null, outcomes.endedAt())).as("repaired_until");
         uncertainCopies = (hasLinks ? countUncertainCopies() : DSL.inline(0)).as("uncertain_copies");
         ownLink = (hasLinks ? links.copyId() : DSL.inline(null, links.copyId())).as("own_link");
-        beforeRestore = DSL.when(tables.attempts().endedBeforeRestore(), DSL.inline(1)).else_(DSL.inline(0)).as("before_restore");
+        beforeRestore = DSL.when(tables.attempts().endedBeforeRestore(), DSL.inline(1))
+                .else_(DSL.inline(0))
+                .as("before_restore");
     }
 
     private Field<Instant> endOfRepairs() {
@@ -105,13 +107,10 @@ final class LossStatusQuery {
                 .on(bounces.emailId().eq(emails.id()), bounces.type().ne(BounceType.COMPLAINT.name()));
         Map<UUID, LossStatus> statuses = new HashMap<>();
         db.select(emails.id(), emails.recipient(), outcomes.reason(), outcomes.endedAt(), beforeRestore)
-.select(tables.lastAttemptColumns())
-.select(bounces.datedColumns())
+                .select(tables.lastAttemptColumns())
+                .select(bounces.datedColumns())
                 .select(outcomes.dismissedAt(), providerFailure, repairedUntil, uncertainCopies, ownLink)
-                .select(
-                        bounces.atForward(),
-                        bounces.listed(),
-                        bounces.explanation())
+                .select(bounces.atForward(), bounces.listed(), bounces.explanation())
                 .from(
                         hasLinks
                                 ? joined.leftJoin(tableOf(links.copyId()))
@@ -128,7 +127,8 @@ final class LossStatusQuery {
         Record first = rows.getFirst();
         Optional<LastAttempt> last = tables.readLastAttempt(first);
         List<Record> counted = rows.stream()
-                .filter(row -> row.get(bounces.type()) == null || bounces.readDated(row).counts(last))
+                .filter(row -> row.get(bounces.type()) == null
+                        || bounces.readDated(row).counts(last))
                 .toList();
         if (!counted.isEmpty()) {
             return counted;
@@ -152,7 +152,7 @@ final class LossStatusQuery {
                 worst.get(repairedUntil),
                 worst.get(uncertainCopies) > 0,
                 worst.get(ownLink) != null,
- worst.get(beforeRestore) == 1);
+                worst.get(beforeRestore) == 1);
     }
 
     /** A hard bounce says more than a soft one, unless it has neither a status nor an explanation. Then it only says that the provider has listed the address. */

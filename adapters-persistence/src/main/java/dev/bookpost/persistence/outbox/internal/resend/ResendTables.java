@@ -153,7 +153,9 @@ public record ResendTables(
 
         /** Takes a row that has the {@link #datedColumns}. */
         DatedBounce readDated(Record row) {
-            return new DatedBounce(new Bounce(BounceType.valueOf(row.get(type)), row.get(status), row.get(receivedAt)), row.get(reportedAt));
+            return new DatedBounce(
+                    new Bounce(BounceType.valueOf(row.get(type)), row.get(status), row.get(receivedAt)),
+                    row.get(reportedAt));
         }
     }
 

@@ -43,7 +43,8 @@ public final class WriteAlert {
         WriteFailure now = failure.get().orElse(null);
         if (now == null) {
             tell(Told.CAN_WRITE, "The database accepts writes again.");
-        } else if (told != Told.DO_NOT_RESTART && !clock.instant().isBefore(now.since().plus(StopAlerts.STABLE_AFTER))) {
+        } else if (told != Told.DO_NOT_RESTART
+                && !clock.instant().isBefore(now.since().plus(StopAlerts.STABLE_AFTER))) {
             tell(now.hasUnwrittenResults() ? Told.DO_NOT_RESTART : Told.CANNOT_WRITE, describe(now));
         }
     }

@@ -83,9 +83,11 @@ public record RecordEventUseCase(
                 : event.codes();
     }
 
-    private RecordBounceUseCase.Result recordBounce(DeliveryEvent event, List<TrackingCode> codes, @Nullable Instant at) {
+    private RecordBounceUseCase.Result recordBounce(
+            DeliveryEvent event, List<TrackingCode> codes, @Nullable Instant at) {
         return recordBounce.processDetailed(new DetailedReport(
-                new BounceReport(event.recipient(), event.type().bounce(), event.status(), codes), event.details().at(at)));
+                new BounceReport(event.recipient(), event.type().bounce(), event.status(), codes),
+                event.details().at(at)));
     }
 
     /**
@@ -105,7 +107,8 @@ public record RecordEventUseCase(
             onDelivered.accept(code.emailId());
         }
         if (change.mayBounce()) {
-            // A provider may treat a retry as the same message, so an early time alone does not show an earlier attempt.
+            // A provider may treat a retry as the same message, so an early time alone does not show an earlier
+            // attempt.
             recordBounce(event, List.of(code), change.isOtherAttempt() ? event.at() : null);
         }
     }

@@ -51,12 +51,15 @@ public record WriteFailure(Cause cause, Instant since, boolean hasUnwrittenResul
                     && String.valueOf(error.getMessage()).contains("No space left on device")) {
                 return Optional.of(DISK_FULL);
             }
-            if (error instanceof SQLException && String.valueOf(error.getMessage()).startsWith(DRIVER_REFUSAL)) {
+            if (error instanceof SQLException
+                    && String.valueOf(error.getMessage()).startsWith(DRIVER_REFUSAL)) {
                 return Optional.of(READ_ONLY);
             }
             return error instanceof SQLException sql
                     ? Optional.ofNullable(
-                            isGeneral ? BY_CODE.get(sql.getErrorCode()) : BY_STATE.get(String.valueOf(sql.getSQLState())))
+                            isGeneral
+                                    ? BY_CODE.get(sql.getErrorCode())
+                                    : BY_STATE.get(String.valueOf(sql.getSQLState())))
                     : Optional.empty();
         }
     }

@@ -47,7 +47,8 @@ public final class WriteWatch implements OutboxTransactions, WriteStatus {
     }
 
     @Override
-    public HeartbeatReply writeHeartbeat(UUID dispatcher, DispatcherReport report, Consumer<OutboxRepository> otherWork) {
+    public HeartbeatReply writeHeartbeat(
+            UUID dispatcher, DispatcherReport report, Consumer<OutboxRepository> otherWork) {
         return watch(() -> store.writeHeartbeat(dispatcher, report, otherWork));
     }
 
@@ -89,7 +90,9 @@ public final class WriteWatch implements OutboxTransactions, WriteStatus {
 
     /** Whether the server is known to refuse every write. */
     public boolean isReadOnly() {
-        return current().filter(now -> now.cause() == WriteFailure.Cause.READ_ONLY).isPresent();
+        return current()
+                .filter(now -> now.cause() == WriteFailure.Cause.READ_ONLY)
+                .isPresent();
     }
 
     @Override

@@ -69,7 +69,8 @@ public record LostEmails(
     Set<UUID> possibleArrivals(ProblemRepository problems) {
         return deaths.isEmpty()
                 ? Set.of()
-                : problems.possibleArrivalsAmongDead(deaths.stream().map(Death::id).toList());
+                : problems.possibleArrivalsAmongDead(
+                        deaths.stream().map(Death::id).toList());
     }
 
     /** Returns the losses that concern only their own mailbox. */

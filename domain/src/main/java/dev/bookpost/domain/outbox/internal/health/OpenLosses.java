@@ -34,7 +34,14 @@ public record OpenLosses(List<Group<Reason>> dead, List<Group<LossCause>> undeli
      * @param isRecent whether the latest was lost in the {@linkplain Headline#PERIOD last day}
      * @param isSerious whether the cause is not the recipients' own mailboxes, or has hit so many of those that it is probably ours
      */
-    public record Group<C>(C cause, int emails, int uncertain, int possibleArrivals, Instant latest, boolean isRecent, boolean isSerious) {}
+    public record Group<C>(
+            C cause,
+            int emails,
+            int uncertain,
+            int possibleArrivals,
+            Instant latest,
+            boolean isRecent,
+            boolean isSerious) {}
 
     private record Loss<C>(UUID id, C cause, Instant at) {}
 
@@ -49,19 +56,25 @@ public record OpenLosses(List<Group<Reason>> dead, List<Group<LossCause>> undeli
         return new OpenLosses(
                 group(
                         lost.deaths().stream().map(death -> new Loss<>(death.id(), death.reason(), death.at())),
-                        lost.uncertainDeaths(problems), lost.possibleArrivals(problems),
+                        lost.uncertainDeaths(problems),
+                        lost.possibleArrivals(problems),
                         routine,
                         dayStart),
                 group(
                         lost.undelivered().stream().map(email -> new Loss<>(email.id(), email.cause(), email.at())),
-                        Set.of(), Set.of(),
+                        Set.of(),
+                        Set.of(),
                         routine,
                         dayStart),
                 found.isCut());
     }
 
     private static <C> List<Group<C>> group(
-            Stream<Loss<C>> losses, Set<UUID> uncertain, Set<UUID> possibleArrivals, Set<UUID> routine, Instant dayStart) {
+            Stream<Loss<C>> losses,
+            Set<UUID> uncertain,
+            Set<UUID> possibleArrivals,
+            Set<UUID> routine,
+            Instant dayStart) {
         return losses
                 .collect(Collectors.groupingBy(Loss::cause, LinkedHashMap::new, Collectors.toList()))
                 .values()
@@ -72,7 +85,8 @@ public record OpenLosses(List<Group<Reason>> dead, List<Group<LossCause>> undeli
                     return new Group<>(
                             alike.getFirst().cause(),
                             alike.size(),
-                            count(alike, uncertain), count(alike, possibleArrivals),
+                            count(alike, uncertain),
+                            count(alike, possibleArrivals),
                             latest,
                             latest.isAfter(dayStart),
                             !alike.stream().map(Loss::id).allMatch(routine::contains));

@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param reportedAt the time that the report gives for the attempt, by its own server's clock, or null
  */
 @NullMarked
-public record BounceDetails(@Nullable String explanation, boolean isAtForward, boolean isListed, @Nullable Instant reportedAt) {
+public record BounceDetails(
+        @Nullable String explanation,
+        boolean isAtForward,
+        boolean isListed,
+        @Nullable Instant reportedAt) {
 
     public static final BounceDetails NONE = new BounceDetails(null, false, false);
 
@@ -44,7 +48,11 @@ public record BounceDetails(@Nullable String explanation, boolean isAtForward, b
     /** Returns the same details with this time, in whole seconds. One that no database could store is left out. */
     public BounceDetails at(@Nullable Instant time) {
         boolean isStorable = time != null && time.isAfter(Instant.EPOCH) && time.isBefore(LATEST_TIME);
-        return new BounceDetails(explanation, isAtForward, isListed, isStorable ? requireNonNull(time).truncatedTo(ChronoUnit.SECONDS) : null);
+        return new BounceDetails(
+                explanation,
+                isAtForward,
+                isListed,
+                isStorable ? requireNonNull(time).truncatedTo(ChronoUnit.SECONDS) : null);
     }
 
     /** Takes a Diagnostic-Code, or a provider's field that holds one. Other text of a report could quote the email. */

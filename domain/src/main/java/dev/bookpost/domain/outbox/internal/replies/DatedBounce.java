@@ -25,7 +25,8 @@ public record DatedBounce(Bounce bounce, @Nullable Instant reportedAt) {
     /** A bounce of an earlier attempt does not undo a later delivery. A complaint counts, whichever attempt arrived. */
     public boolean counts(Optional<LastAttempt> last) {
         return bounce.type() == BounceType.COMPLAINT
-                || last.filter(attempt -> attempt.outdates(bounce.at(), reportedAt)).isEmpty();
+                || last.filter(attempt -> attempt.outdates(bounce.at(), reportedAt))
+                        .isEmpty();
     }
 
     /**
