@@ -346,6 +346,20 @@ public abstract class RestoreContract extends StoreFixture {
     }
 
     @Test
+    void a_bounce_that_is_read_again_does_not_undo_the_delivery_of_a_resent_one() {
+        UUID id = queue("bounced after the backup");
+        restore();
+        database.store.bounces().add(id, BounceType.SOFT, "5.2.2");
+
+        resendAllRestored();
+        outbox.sendDue();
+
+        assertThat(sent()).hasSize(1);
+        assertThat(operator.undelivered()).isEmpty();
+        assertThat(operator.ask("do=resend-all")).contains("Nothing to resend");
+    }
+
+    @Test
     void one_that_dies_after_its_requeue_has_lost_the_mark() {
         UUID id = queue("old");
         restore();
