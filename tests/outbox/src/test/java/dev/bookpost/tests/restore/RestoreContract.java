@@ -420,7 +420,7 @@ public abstract class RestoreContract extends StoreFixture {
         assertThat(LossConsole.countsOn(overview))
                 .containsKey(RESTORED)
                 .allSatisfy((link, count) -> assertThat(operator.listed(link)).hasSize(count));
-        assertThat(console.page("/mails?state=DEAD")).contains("reason=RESTORED");
+        assertThat(console.page("/mails?state=DEAD")).contains("reason=RESTORED", "Discard all 3").doesNotContain("Resend all 3");
         assertThat(List.of(
                         console.page("/mails" + RESTORED),
                         console.page("/mails/" + id),
