@@ -150,7 +150,7 @@ final class OutboxCommands {
         }
         Requeued found = call(mails -> mails.requeue(SHELL, filter, true));
         if (found.skipped() > 0) {
-            System.out.printf("%,d skipped: expired, over max-per-recipient, superseded or to a suppressed address.%n", found.skipped());
+            System.out.printf("%,d skipped: expired, over max-per-recipient, restored from a backup, superseded or to a suppressed address.%n", found.skipped());
         }
         boolean meant = chosen.confirmation.isGiven("Requeue", found.requeued());
         int done = meant ? call(mails -> mails.requeue(SHELL, filter, false)).requeued() : found.requeued();
@@ -272,7 +272,7 @@ final class OutboxCommands {
         mail.log().forEach(attempt ->
                 System.out.printf("attempt    %s  %s%n", seconds(attempt.at()), attempt.text()));
         if (mail.uncertain()) {
-            System.out.println("uncertain  An attempt had no clear result and may have delivered this email.");
+            System.out.println("uncertain  An attempt had no clear result, or a backup was restored. This email may have been delivered.");
         }
     }
 

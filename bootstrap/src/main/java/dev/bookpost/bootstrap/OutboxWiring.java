@@ -59,7 +59,7 @@ final class OutboxWiring {
     RestoreCheck checkForRestore(Database database, OutboxStore store) {
         if (settings.outboxSchema != null) {
             RestoreCheck check = RestoreCheck.of(store);
-            check.attempt();
+            check.checkIfPossible();
             return check;
         }
         RestoreCheck check =

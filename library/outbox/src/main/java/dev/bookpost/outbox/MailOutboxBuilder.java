@@ -562,7 +562,7 @@ public final class MailOutboxBuilder {
                     : new OutboxDatabase.Opened(OptionChecks.ownStore(store, checked), false);
             PostgresMailOutbox outbox = new PostgresMailOutbox(checked, opened.store(), wiring(sending));
             MailLibraryCheck.run(sending.composesEmails());
-            if (opened.hasAnswered()) {
+            if (opened.isAvailable()) {
                 outbox.checkForRestore();
             }
             return outbox;

@@ -45,8 +45,8 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
     /** The classes of jOOQ refer to each other, so two threads that initialize them can deadlock. */
     private static final Object LOADING_JOOQ = new Object();
 
-    /** @param hasAnswered whether the database is known to be available, so that using the store will not hold up a start */
-    record Opened(LibraryStore store, boolean hasAnswered) {}
+    /** @param isAvailable whether the database is known to be available, so that using the store will not hold up a start */
+    record Opened(LibraryStore store, boolean isAvailable) {}
 
     /** @param name the connection's database on MySQL and MariaDB, and otherwise its schema. Except on PostgreSQL, the tables are there */
     private record Detected(DatabaseKind kind, @Nullable String name) {

@@ -14,7 +14,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Records a restore of the booking service's database, and repairs the studio's data in the same transaction. If an operator has stated
+ * Records a restore of the booking service's database, and repairs the studio's data in the same transaction. If an operator has marked
  * the restore, it also pauses sending. A recognised dump does not, because after a false alarm nobody would be there to resume.
  *
  * @param repairs the SQL that the command {@code restore} runs too
@@ -31,7 +31,7 @@ public record StudioRestoreTransactions(Database database, String repairs) imple
                     if (restore.isPresent()) {
                         db.execute(repairs);
                     }
-                    if (restore.filter(DetectedRestore::isStated).isPresent()) {
+                    if (restore.filter(DetectedRestore::isMarked).isPresent()) {
                         db.update(OUTBOX_CONTROL)
                                 .set(
                                         OUTBOX_CONTROL.PAUSED_SINCE,

@@ -81,6 +81,10 @@ public final class OutboxRuntime implements AutoCloseable {
     private final RestoreCheck restores;
     private final KeepPolicy keeping;
     private final OutboxTransactions transactions;
+
+    /** Not watched: a process that only receives events might never write again, which alone would end a failure. */
+    private final OutboxTransactions eventTransactions;
+
     private final InstantSource clock;
     private final CachedStats<MailDesk.Stats> stats;
     private final CachedStats<List<ProviderStatus>> providers;
@@ -111,9 +115,11 @@ public final class OutboxRuntime implements AutoCloseable {
         this.store = store;
         this.clock = clock;
         keeping = KeepPolicy.of(options.keepContents(), options.retention(), serviceKinds);
-        writes = new WriteWatch(new CheckedTransactions(store, restores), this::hasUnwrittenResults, clock);
-        transactions = new DispatchTransactions(
-                writes, options.recipientLimit(), new ContentKeeper(keeping, System::nanoTime));
+        OutboxTransactions checked = new CheckedTransactions(store, restores);
+        ContentKeeper keeper = new ContentKeeper(keeping, System::nanoTime);
+        writes = new WriteWatch(checked, this::hasUnwrittenResults, clock);
+        transactions = new DispatchTransactions(writes, options.recipientLimit(), keeper);
+        eventTransactions = new DispatchTransactions(checked, options.recipientLimit(), keeper);
         drain = new Drain(store, clock);
         work = new WorkTracker(store, options.dispatching().poll());
         stats = new CachedStats<>(this::readStats, System::nanoTime);
@@ -170,7 +176,7 @@ public final class OutboxRuntime implements AutoCloseable {
 
     /** Records a restore, if there has been one and this process can. Otherwise that is done before anything is sent. */
     public void checkForRestore() {
-        restores.attempt();
+        restores.checkIfPossible();
     }
 
     private void startPeriodicTasks(OutboxAdapters adapters, AlertChecks alerts, FloodAlert floods) {
@@ -290,7 +296,7 @@ public final class OutboxRuntime implements AutoCloseable {
 
     /** Sends what is due on the calling thread, and returns how many emails were sent. It is meant for tests. */
     public int sendDue(Providers providers, DispatchObserver metrics) {
-        restores.doubt(); // it writes no heartbeat, which would read the operator's statement
+        restores.checkAgainNextTime(); // it writes no heartbeat, which would read the operator's statement
         MailGateway gateway = providers.primary().gateway();
         return new SendDueUseCase(
                         transactions,
@@ -314,7 +320,7 @@ public final class OutboxRuntime implements AutoCloseable {
         DispatchObserver observer =
                 new WrittenEmails(this::onWrittenOutsidePolls, new WrittenEmails(work::onWritten, metrics));
         RecordEventUseCase recordEvent = new RecordEventUseCase(
-                store, transactions, options.rules(), recordBounce, observer, onDelivered, clock);
+                store, eventTransactions, options.rules(), recordBounce, observer, onDelivered, clock);
         return new ReceiveEventsUseCase(
                 parsers,
                 (provider, event) -> {
@@ -436,6 +442,6 @@ public final class OutboxRuntime implements AutoCloseable {
             running.close();
             drain.afterLastSend();
         }
-        restores.doubt(); // in case it is started again
+        restores.checkAgainNextTime(); // in case it is started again
     }
 }

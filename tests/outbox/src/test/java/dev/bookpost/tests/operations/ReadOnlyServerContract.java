@@ -8,10 +8,14 @@ import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.providers.StandIn;
+import dev.bookpost.tests.providers.Webhook;
 import dev.bookpost.tests.store.StoreFixture;
+import java.io.ByteArrayInputStream;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
@@ -27,7 +31,7 @@ public abstract class ReadOnlyServerContract extends StoreFixture {
     private volatile boolean isReadOnly;
 
     /** Only these sessions become read-only, because other tests share the server. */
-    private JdbcMailOutbox openOn(HikariDataSource pool) {
+    private MailOutboxBuilder builderOn(HikariDataSource pool) {
         isReadOnly = false;
         String setting = database.url.startsWith("jdbc:postgresql")
                 ? "set session characteristics as transaction read "
@@ -40,17 +44,13 @@ public abstract class ReadOnlyServerContract extends StoreFixture {
                 return connection;
             }
         };
-        return MailOutbox.builder(server)
-                .skipMigrations()
-                .gateway(gateway)
-                .from("hello@shop.example")
-                .build();
+        return MailOutbox.builder(server).skipMigrations().from("hello@shop.example");
     }
 
     @Test
     void a_process_that_cannot_record_a_sent_email_warns_against_a_restart() {
         try (HikariDataSource pool = Jdbc.pool(database.url, 4);
-                JdbcMailOutbox sender = openOn(pool)) {
+                JdbcMailOutbox sender = builderOn(pool).gateway(gateway).build()) {
             ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(sender));
             gateway.answerWith(mail -> {
                 isReadOnly = true;
@@ -72,9 +72,29 @@ public abstract class ReadOnlyServerContract extends StoreFixture {
     }
 
     @Test
+    void a_refused_event_does_not_leave_a_process_that_does_not_send_read_only() {
+        try (HikariDataSource pool = Jdbc.pool(database.url, 4);
+                StandIn provider = StandIn.of("resend");
+                JdbcMailOutbox receiver = builderOn(pool).url(provider.url()).build()) {
+            commit(welcome(ANN));
+            receiver.sendDue();
+            Webhook event =
+                    provider.event(StandIn.Event.DELIVERED, provider.accepted().getFirst());
+            isReadOnly = true;
+            assertThat(receiver.receiveWebhook("resend", event::header, new ByteArrayInputStream(event.bytes())))
+                    .isEqualTo(503);
+
+            isReadOnly = false;
+
+            assertThat(new ConsoleClient(() -> OutboxConsole.builder(receiver)).page("/"))
+                    .doesNotContain(READ_ONLY);
+        }
+    }
+
+    @Test
     void a_process_that_does_not_send_does_not_blame_the_dispatchers() {
         try (HikariDataSource pool = Jdbc.pool(database.url, 4);
-                JdbcMailOutbox viewer = openOn(pool)) {
+                JdbcMailOutbox viewer = builderOn(pool).gateway(gateway).build()) {
             ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(viewer));
             assertThat(console.page("/")).contains("No dispatcher is running");
 

@@ -98,7 +98,7 @@ abstract class DumpContract {
             boolean isOld = start == Start.AFTER_THE_RETENTION;
             shop.tables.passTime(isOld ? WEEK.multipliedBy(6) : HOUR.multipliedBy(8));
             if (runsStatement) {
-                shop.tables.stateRestore();
+                shop.tables.markRestored();
             }
             start(start, shop, second);
             shop.sendNow("new");

@@ -29,11 +29,11 @@ record OutboxTables(DataSource database, boolean isPostgres) {
     }
 
     /** Runs the runbook's statement. */
-    void stateRestore() {
+    void markRestored() {
         run("update " + control() + " set restored = true");
     }
 
-    boolean isRestoreStated() {
+    boolean isMarkedRestored() {
         return count(control() + " where restored") > 0;
     }
 

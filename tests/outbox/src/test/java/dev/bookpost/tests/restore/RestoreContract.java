@@ -79,7 +79,7 @@ public abstract class RestoreContract extends StoreFixture {
     }
 
     private void restore() {
-        tables.stateRestore();
+        tables.markRestored();
         outbox = process().build();
     }
 
@@ -134,7 +134,7 @@ public abstract class RestoreContract extends StoreFixture {
         assertThat(status(reminder).state()).isEqualTo(MailState.PENDING);
         assertThat(status(refused).reason()).isEqualTo(Reason.REFUSED);
         assertThat(outbox.stats().paused()).isFalse();
-        assertThat(tables.isRestoreStated()).isFalse();
+        assertThat(tables.isMarkedRestored()).isFalse();
     }
 
     @Test
@@ -214,11 +214,11 @@ public abstract class RestoreContract extends StoreFixture {
         outbox = process().retryDelay(HOUR).open();
         Eventually.until(() -> status(retried).attempts() == 1);
 
-        tables.stateRestore();
+        tables.markRestored();
 
         Eventually.until(() -> status(retried).state() == MailState.DEAD);
         Eventually.until(() -> outbox.stats().relay().state() == RelayState.REACHABLE);
-        assertThat(tables.isRestoreStated()).isFalse();
+        assertThat(tables.isMarkedRestored()).isFalse();
     }
 
     @Test
@@ -226,10 +226,11 @@ public abstract class RestoreContract extends StoreFixture {
         UUID dispatcher = UUID.randomUUID();
         Instant retryAt = database.store.call(tx -> tx.report(dispatcher, RelayState.REACHABLE, null));
         tables.imitateDump();
-        tables.stateRestore();
+        tables.markRestored();
 
         assertThat(database.store.renewHeartbeat(dispatcher, retryAt, HOUR))
-                .hasValueSatisfying(reply -> assertThat(reply.isRestoreStated()).isTrue());
+                .hasValueSatisfying(
+                        reply -> assertThat(reply.isMarkedRestored()).isTrue());
         RestoreSigns signs = ((OperatorStore) database.store)
                 .manage(desk -> desk.internal().restores().signs());
         assertThat(signs.heartbeats()).singleElement().satisfies(heartbeat -> {
@@ -276,7 +277,7 @@ public abstract class RestoreContract extends StoreFixture {
     @Test
     void while_it_cannot_be_recorded_nothing_changes_or_is_sent_and_the_log_says_why() {
         UUID id = queue("old");
-        tables.stateRestore();
+        tables.markRestored();
         tables.run("alter table " + tables.control() + " add constraint refuses_restores check (restored_at is null)");
         try (LogRecorder log = new LogRecorder(RestoreCheck.class.getName());
                 LogRecorder dispatcher = new LogRecorder(Dispatcher.class.getName())) {
@@ -376,6 +377,7 @@ public abstract class RestoreContract extends StoreFixture {
         for (String subject : List.of("confirmed", "wrong", "changed")) {
             commit(welcome(ANN).group("kept").subject(subject).kind(subject));
         }
+        outbox.discard(commit(welcome(ANN).group("kept").subject("discarded before the backup")));
         commit(reminder().group("kept"));
         commit(welcome(ANN).group(RequeueRule.RESENT_GROUP + "left").subject("copy"));
         UUID overtaken = commit(welcome(ANN).group("overtaken").subject("overtaken"));
@@ -420,7 +422,9 @@ public abstract class RestoreContract extends StoreFixture {
         assertThat(LossConsole.countsOn(overview))
                 .containsKey(RESTORED)
                 .allSatisfy((link, count) -> assertThat(operator.listed(link)).hasSize(count));
-        assertThat(console.page("/mails?state=DEAD")).contains("reason=RESTORED", "Discard all 3").doesNotContain("Resend all 3");
+        assertThat(console.page("/mails?state=DEAD"))
+                .contains("reason=RESTORED", "Discard all 3")
+                .doesNotContain("Resend all 3");
         assertThat(List.of(
                         console.page("/mails" + RESTORED),
                         console.page("/mails/" + id),

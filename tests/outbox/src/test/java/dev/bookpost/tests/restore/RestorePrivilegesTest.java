@@ -56,7 +56,7 @@ class RestorePrivilegesTest {
 
     @Test
     void the_documented_grants_are_enough() {
-        tables.stateRestore();
+        tables.markRestored();
 
         buildWith("select, insert, update, delete").close();
 
@@ -66,12 +66,12 @@ class RestorePrivilegesTest {
     @ParameterizedTest
     @ValueSource(strings = {"insert", "select, insert"})
     void a_role_that_may_only_enqueue_leaves_it_to_a_sender(String privileges) {
-        tables.stateRestore();
+        tables.markRestored();
 
         buildWith(privileges).close();
 
         assertThat(tables.countSetAside()).isZero();
-        assertThat(tables.isRestoreStated()).isTrue();
+        assertThat(tables.isMarkedRestored()).isTrue();
     }
 
     @Test

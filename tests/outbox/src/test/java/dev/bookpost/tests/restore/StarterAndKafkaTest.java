@@ -34,7 +34,7 @@ class StarterAndKafkaTest {
         void a_process_that_does_not_send_records_the_restore_so_that_starting_a_sender_is_safe() {
             start("bookpost.outbox.dispatch=false").send(message("old@mail.example"));
             context.close();
-            OutboxTables.of(pool).stateRestore();
+            OutboxTables.of(pool).markRestored();
 
             start("bookpost.outbox.dispatch=false").send(message("new@mail.example"));
             JdbcMailOutbox outbox = context.getBean(JdbcMailOutbox.class);
@@ -66,7 +66,7 @@ class StarterAndKafkaTest {
                         .open();
                 await(old, MailState.PUBLISHED);
                 outbox.close();
-                OutboxTables.of(database.pool).stateRestore();
+                OutboxTables.of(database.pool).markRestored();
 
                 outbox = builder()
                         .kafka(new KafkaTransport("emails", client, KafkaTransport.Mode.BOTH))

@@ -290,7 +290,8 @@ public record ListPage(
 
     /** Returns the label of the button for all results, with their number if that is known. */
     public String labelForAll(BulkAction action) {
-        return isPartial() || isCut() || (action.sends() && linkToRestored().isPresent()) ? visit.text("console." + action.word() + ".all")
+        return isPartial() || isCut() || (action.sends() && linkToRestored().isPresent())
+                ? visit.text("console." + action.word() + ".all")
                 : visit.text(
                         "console." + action.word() + ".these", visit.words().number(counts.getOrDefault(tab, 0)));
     }

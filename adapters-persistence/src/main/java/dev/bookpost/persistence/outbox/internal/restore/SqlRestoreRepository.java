@@ -83,7 +83,7 @@ public abstract class SqlRestoreRepository implements RestoreRepository {
     public int record(DetectedRestore restore) {
         Instant now = db.fetchValue(all.now());
         Condition which = mayHaveBeenSentBy(now)
-                .and(restore.isStated() ? DSL.noCondition() : queue.enqueuedAt().lt(restore.dumpedBefore()));
+                .and(restore.isMarked() ? DSL.noCondition() : queue.enqueuedAt().lt(restore.enqueuedBefore()));
         int emails = 0;
         for (Result<Record2<UUID, Long>> batch = next(which, 0);
                 batch.isNotEmpty();
@@ -144,17 +144,14 @@ public abstract class SqlRestoreRepository implements RestoreRepository {
     @Override
     public Map<String, Long> lastReplacingIn(Set<String> groups) {
         ResendTables.Emails emails = all.emails();
-        Condition wasDiscardedSince = all.outcomes()
-                .state()
-                .eq(MailState.DISCARDED.name())
-                .and(all.outcomes().endedAt().ge(control.read(control.restoredAt())));
+
         Map<String, Long> last = new HashMap<>();
         for (List<String> batch : Portions.ofSize(List.copyOf(groups), BATCH)) {
             last.putAll(db.select(emails.group(), DSL.max(emails.seq()))
                     .from(emails.id().getTable())
                     .where(emails.group().in(batch), emails.dueAt().le(all.now()))
                     .andNot(isSetAsideAmongAll())
-                    .andNot(wasDiscardedSince)
+                    .and(all.outcomes().state().notIn(MailState.DISCARDED.name(), MailState.WITHDRAWN.name()))
                     .groupBy(emails.group())
                     .collect(Records.intoMap()));
         }

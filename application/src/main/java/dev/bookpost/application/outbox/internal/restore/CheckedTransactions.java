@@ -53,8 +53,8 @@ public final class CheckedTransactions implements OutboxTransactions {
 
     private Optional<HeartbeatReply> beat(UUID dispatcher, Supplier<Optional<HeartbeatReply>> heartbeat) {
         Optional<HeartbeatReply> reply = checked(heartbeat);
-        if (reply.filter(HeartbeatReply::isRestoreStated).isPresent()) {
-            restores.doubt();
+        if (reply.filter(HeartbeatReply::isMarkedRestored).isPresent()) {
+            restores.checkAgainNextTime();
             reply = checked(heartbeat); // recording the restore deletes the first one
         }
         reply.ifPresent(each -> restores.onHeartbeat(dispatcher, each));
@@ -78,7 +78,7 @@ public final class CheckedTransactions implements OutboxTransactions {
         try {
             return work.get();
         } catch (RuntimeException e) {
-            restores.doubt();
+            restores.checkAgainNextTime();
             throw e;
         }
     }

@@ -77,7 +77,7 @@ public final class RestoreCheck {
     }
 
     /** Like {@link #require}, for a process that may only be allowed to enqueue. It leaves what it cannot do to a sender. */
-    public void attempt() {
+    public void checkIfPossible() {
         try {
             require();
         } catch (RuntimeException e) {
@@ -86,7 +86,7 @@ public final class RestoreCheck {
     }
 
     /** Makes the next {@link #require} ask the database. */
-    public void doubt() {
+    public void checkAgainNextTime() {
         doubts.incrementAndGet();
     }
 
@@ -113,7 +113,7 @@ public final class RestoreCheck {
                     })
                     .ifPresent(restore -> log.warn(
                             "{} {}",
-                            restore.isStated()
+                            restore.isMarked()
                                     ? "The database is marked as restored from a backup."
                                     : "The database was loaded from a dump that was taken while emails were being sent.",
                             DetectedRestore.advice(String.format(Locale.ENGLISH, "%,d", emails.get()))));

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * What a dispatcher learns with each heartbeat.
  *
  * @param retryAt when an operator last asked to try again at once
- * @param isRestoreStated whether an operator has set {@code restored}
+ * @param isMarkedRestored whether an operator has set {@code restored}
  * @param restoredAt when the latest restore was recorded
  * @param writtenAt the time that was stored with this heartbeat
  * @param otherSchema the default schema of another running process, if it differs from this one's, which has not set {@code schema}
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record HeartbeatReply(
         @Nullable Instant retryAt,
-        boolean isRestoreStated,
+        boolean isMarkedRestored,
         @Nullable Instant restoredAt,
         @Nullable Instant writtenAt,
         @Nullable String otherSchema) {

@@ -7,19 +7,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A restore that has been recognised.
  *
- * @param dumpedBefore emails that were enqueued later are not from the backup. It is null if an operator has stated the restore,
+ * @param enqueuedBefore emails that were enqueued later are not from the backup. It is null if an operator has marked the restore,
  *     because the time of the backup is then unknown
  */
-public record DetectedRestore(@Nullable Instant dumpedBefore) {
+public record DetectedRestore(@Nullable Instant enqueuedBefore) {
 
-    public static final DetectedRestore STATED = new DetectedRestore(null);
+    public static final DetectedRestore MARKED = new DetectedRestore(null);
 
     /** The released {@link Reason} of the emails that are set aside. */
     public static final Reason REASON = Reason.LOST;
 
-    /** Whether an operator has stated it. */
-    public boolean isStated() {
-        return dumpedBefore == null;
+    /** Whether an operator has marked it. */
+    public boolean isMarked() {
+        return enqueuedBefore == null;
     }
 
     /** Tells the operator what to do, in the log and in the alert. Takes the number of emails that are set aside. */

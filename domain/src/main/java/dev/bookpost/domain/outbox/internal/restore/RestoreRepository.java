@@ -39,7 +39,7 @@ public interface RestoreRepository {
 
     /**
      * Returns, for each group that has one, the sequence number of the last email that replaces earlier ones that are set aside. That
-     * is any email except those that are not due yet, are set aside too, or have been discarded since the restore.
+     * is any email except those that are not due yet, are set aside too, or were discarded or withdrawn.
      */
     Map<String, Long> lastReplacingIn(Set<String> groups);
 }

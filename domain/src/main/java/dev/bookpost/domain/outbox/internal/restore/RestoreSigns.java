@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * say that its process stopped. So that process went on sending. After a crash, the heartbeat has not come through a dump. After a
  * planned move, it says that its process stopped. A false alarm keeps emails waiting, so any doubt counts as no restore.
  *
- * @param isStated whether an operator has set {@code restored}
+ * @param isMarked whether an operator has set {@code restored}
  * @param restoredAt when the latest restore was recorded, if any was
  * @param heartbeats at least the newest, and those that had not run out when it was written
  */
 public record RestoreSigns(
-        boolean isStated, @Nullable Instant restoredAt, Instant now, List<StoredHeartbeat> heartbeats) {
+        boolean isMarked, @Nullable Instant restoredAt, Instant now, List<StoredHeartbeat> heartbeats) {
 
     /** Those of a store that cannot tell. */
     public static final RestoreSigns NONE = new RestoreSigns(false, null, Instant.EPOCH, List.of());
@@ -41,8 +41,8 @@ public record RestoreSigns(
 
     /** Takes when each dispatcher of this process last wrote its heartbeat. If one of those is here, nothing was lost. */
     public Optional<DetectedRestore> findRestore(Map<UUID, Instant> ownHeartbeats) {
-        if (isStated) {
-            return Optional.of(DetectedRestore.STATED);
+        if (isMarked) {
+            return Optional.of(DetectedRestore.MARKED);
         }
         if (heartbeats.isEmpty() || includesAny(ownHeartbeats)) {
             return Optional.empty();

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * it would give Ann two receipts, so it is superseded. So is a confirmation that died before the cancellation in its group was
  * enqueued. An email is also refused if it has expired, or if its address is suppressed.
  *
- * <p>A restore sets aside a whole group, and leaves next week's reminder queued. Neither has replaced the group's first email, so an email
- * that is set aside is superseded only by one that may really have reached its recipient instead.
+ * <p>A restore sets aside a whole group, and leaves next week's reminder queued. Neither has replaced the group's first email, and
+ * nor has one that was discarded or withdrawn. Only other later emails supersede one that is set aside.
  */
 @NullMarked
 public final class RequeueRule {

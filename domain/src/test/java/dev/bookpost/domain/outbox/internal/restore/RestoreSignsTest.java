@@ -75,6 +75,6 @@ class RestoreSignsTest {
     void the_statement_needs_no_heartbeat() {
         assertThat(signs().findRestore(Map.of())).isEmpty();
         assertThat(new RestoreSigns(true, null, NOW, List.of()).findRestore(Map.of()))
-                .contains(DetectedRestore.STATED);
+                .contains(DetectedRestore.MARKED);
     }
 }
