@@ -33,6 +33,7 @@ final class HoursParser {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("H:mm");
     private static final Set<String> CLOSED = Set.of("", "closed", "휴무");
     private static final LocalTime DAWN = LocalTime.of(6, 0);
+    private static final String UNCLEAR = "fault.hours.unclear";
     private static final int MAX_SPANS = 24;
     private static final int LONGEST_SESSION_MINUTES = 12 * 60;
 
@@ -60,6 +61,49 @@ final class HoursParser {
         }
     }
 
+    /**
+     * What one span of the day can mean.
+     *
+     * @param options the one meaning, or those that the question offers. Long overnight hours are two spans
+     * @param question the start of the fault that asks about it, or an empty string if it is clear
+     * @param isLiteralLikely whether the first option is what was typed, and stands in order after the earlier spans
+     */
+    private record Reading(List<List<Span>> options, String question, boolean isLiteralLikely) {
+
+        static Reading clear(List<Span> spans) {
+            return new Reading(List.of(spans), "", false);
+        }
+
+        static Reading ask(String question, Span suggestion) {
+            return new Reading(List.of(List.of(suggestion)), question, false);
+        }
+
+        boolean isClear() {
+            return question.isEmpty();
+        }
+
+        List<Span> first() {
+            return options.getFirst();
+        }
+
+        /** Whether a span that is listed later lies between the literal meaning and every other one. */
+        boolean isSettledBy(Reading later) {
+            LocalTime start = later.first().getFirst().from();
+            return isLiteralLikely
+                    && later.isClear()
+                    && first().getFirst().from().isBefore(start)
+                    && options.stream().skip(1).allMatch(other -> other.getFirst().from().isAfter(start));
+        }
+
+        /** Returns the first option that does not start before these spans have ended, or else the first. */
+        List<Span> following(List<Span> earlier) {
+            return options.stream()
+                    .filter(option -> earlier.isEmpty() || !option.getFirst().from().isBefore(earlier.getLast().to()))
+                    .findFirst()
+                    .orElse(first());
+        }
+    }
+
     private HoursParser() {}
 
     /** @param sessionMinutes the length to suggest for a start without an end, or 0 if there is none */
@@ -74,27 +118,56 @@ final class HoursParser {
             return List.of();
         }
         boolean uses24Hours = HOUR_OF_24.matcher(hours).find();
-        List<Span> spans = new ArrayList<>();
+        List<Reading> readings = new ArrayList<>();
         for (String part : hours.split("[,、과와]|and", MAX_SPANS)) {
             // "8-10" is in the morning in "8-10, 17-20", but could be in the evening in "9-13, 8-10".
-            LocalTime earliest = spans.stream()
+            LocalTime earliest = readings.stream().flatMap(reading -> reading.first().stream())
                     .map(Span::to)
                     .filter(DAWN::isBefore)
                     .max(Comparator.naturalOrder())
                     .orElse(DAWN);
-            spans.addAll(parseSpan(part, uses24Hours, earliest, sessionMinutes));
+            readings.add(parseSpan(part, uses24Hours, earliest, sessionMinutes));
         }
+        List<Span> spans = settle(readings);
         if (spans.size() > MAX_SPANS) {
             throw new IllegalArgumentException("Too many openings in one day");
         }
         return spans;
     }
 
-    private static List<Span> parseSpan(String typed, boolean uses24Hours, LocalTime earliest, int sessionMinutes) {
+    /** For example, the second span of {@code 9:00-9:45, 9:45-10:30} is in the morning, and so the first is too. */
+    private static List<Span> settle(List<Reading> readings) {
+        for (int i = 0; i < readings.size(); i++) {
+            Reading reading = readings.get(i);
+            if (readings.stream().skip(i + 1L).anyMatch(reading::isSettledBy)) {
+                readings.set(i, Reading.clear(reading.first()));
+            } else if (!reading.isClear()) {
+                throw askAbout(i, readings);
+            }
+        }
+        return readings.stream().flatMap(reading -> reading.first().stream()).toList();
+    }
+
+    /** Each suggestion is the whole day, so that copying it drops no session. */
+    private static Refusal askAbout(int index, List<Reading> readings) {
+        Reading unclear = readings.get(index);
+        List<String> days = new ArrayList<>();
+        for (List<Span> option : unclear.options()) {
+            List<Span> day = new ArrayList<>();
+            for (int i = 0; i < readings.size(); i++) {
+                day.addAll(i == index ? option : readings.get(i).following(day));
+            }
+            days.add(Span.write(day));
+        }
+        String separator = unclear.question().equals(UNCLEAR) ? " / " : "|";
+        return new Refusal(Map.of("hours", unclear.question() + "|" + String.join(separator, days)));
+    }
+
+    private static Reading parseSpan(String typed, boolean uses24Hours, LocalTime earliest, int sessionMinutes) {
         String[] ends = typed.split("[\\p{Pd}~∼−]|부터|to", 2);
         TypedTime from = parseTime(ends[0]);
         if (ends.length == 1) {
-            throw askForEnd(from.literal(), sessionMinutes);
+            return askForEnd(from.literal(), sessionMinutes);
         }
         TypedTime to = parseTime(ends[1]);
         Span literal = new Span(from.literal(), to.literal());
@@ -108,18 +181,18 @@ final class HoursParser {
                     literal, new Span(literal.from().plusHours(12), literal.to().plusHours(12)));
         }
         if (likely.size() == 1) {
-            return likely;
+            return Reading.clear(likely);
         }
         if (literal.isShort() && uses24Hours && !early) {
-            return List.of(literal);
+            return Reading.clear(List.of(literal));
         }
-        throw ask("fault.hours.unclear|" + Span.write(likely));
+        return new Reading(likely.stream().map(List::of).toList(), UNCLEAR, literal.isShort() && !early);
     }
 
-    private static Refusal askForEnd(LocalTime start, int sessionMinutes) {
+    private static Reading askForEnd(LocalTime start, int sessionMinutes) {
         return sessionMinutes > 0 && sessionMinutes <= LONGEST_SESSION_MINUTES
-                ? ask("fault.hours.session|" + start + "|" + start.plusMinutes(sessionMinutes))
-                : ask("fault.hours.end|" + start + "|" + start.plusHours(1));
+                ? Reading.ask("fault.hours.session", new Span(start, start.plusMinutes(sessionMinutes)))
+                : Reading.ask("fault.hours.end", new Span(start, start.plusHours(1)));
     }
 
     /** Such as {@code 6:00-10:00}, which is read as morning only where it stands in order. */
@@ -144,20 +217,20 @@ final class HoursParser {
      * More than 12 hours across midnight is usually a typo unless am and pm are spelled out. Such hours are stored as
      * two adjacent spans, which is the only form that earlier releases can read.
      */
-    private static List<Span> longOvernight(Span span, boolean explicit) {
-        String reversed = "fault.hours.reversed|" + span.from() + "|" + span.to() + "|";
+    private static Reading longOvernight(Span span, boolean explicit) {
+        String reversed = "fault.hours.reversed|" + span.from() + "|" + span.to();
         if (span.from().equals(span.to())) {
-            throw ask(reversed + "00:00-24:00");
+            return Reading.ask(reversed, new Span(LocalTime.MIDNIGHT, LocalTime.MIDNIGHT));
         }
         LocalTime split = span.from().withHour(23);
         List<Span> parts = List.of(new Span(span.from(), split), new Span(split, span.to()));
         if (explicit && parts.getLast().isShort()) {
-            return parts;
-        }
+            return Reading.clear(parts); }
         if (span.to().isAfter(DAWN)) {
-            throw ask(reversed + new Span(span.to(), span.from()));
+            return Reading.ask(reversed, new Span(span.to(), span.from()));
         }
-        throw ask("fault.hours.overnight|" + new Span(span.from(), span.to().plusHours(12)) + "|" + Span.write(parts));
+        List<Span> sameDay = List.of(new Span(span.from(), span.to().plusHours(12)));
+        return new Reading(List.of(sameDay, parts), "fault.hours.overnight", false);
     }
 
     private static TypedTime parseTime(String typed) {
@@ -179,7 +252,5 @@ final class HoursParser {
         return new TypedTime(LocalTime.parse(hour + ":" + requireNonNullElse(parts.group(2), "00"), CLOCK), notation);
     }
 
-    private static Refusal ask(String question) {
-        return new Refusal(Map.of("hours", question));
-    }
+    
 }

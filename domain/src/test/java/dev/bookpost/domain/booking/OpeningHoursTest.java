@@ -58,11 +58,11 @@ class OpeningHoursTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "21:00-14:00        | 21:00 to 14:00 ends before it starts. Did you mean 14:00-21:00?",
-        "7-13, 17:00-09:00  | 17:00 to 09:00 ends before it starts. Did you mean 09:00-17:00?",
+        "7-13, 17:00-09:00  | 17:00 to 09:00 ends before it starts. Did you mean 07:00-13:00, 09:00-17:00?",
         "09:00-09:00        | 09:00 to 09:00 ends before it starts. Did you mean 00:00-24:00?",
-        "9-6                | These hours are ambiguous. Enter one of: 09:00-18:00, 21:00-06:00.",
-        "7-13, 19:00        | Add a closing time, for example 19:00-20:00.",
-        "1-5                | These hours are ambiguous. Enter one of: 01:00-05:00, 13:00-17:00."
+        "9-6                | These hours are ambiguous. Enter one of: 09:00-18:00 / 21:00-06:00.",
+        "7-13, 19:00        | Add a closing time, for example 07:00-13:00, 19:00-20:00.",
+        "1-5                | These hours are ambiguous. Enter one of: 01:00-05:00 / 13:00-17:00."
     })
     void hours_without_a_clear_meaning_are_asked_about(String typed, String question) {
         Refusal refusal = catchThrowableOfType(Refusal.class, () -> new OpeningHours(Map.of("mon", typed)));

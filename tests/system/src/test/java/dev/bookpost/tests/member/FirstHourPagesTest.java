@@ -90,7 +90,7 @@ class FirstHourPagesTest {
         shows("classes", texts.get("settings.title"));
         page.press("Reformer").type("lengths", "50").type("hours.mon", "6:30pm");
         page.expecting(400).enter();
-        shows("advice", texts.get("fault.hours.session", "18:30", "19:20"));
+        shows("advice", texts.get("fault.hours.session", "18:30-19:20"));
     }
 
     private void cancelForIllTeacher(UUID group, UUID lesson) throws IOException {
