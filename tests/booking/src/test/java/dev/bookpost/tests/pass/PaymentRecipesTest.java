@@ -68,6 +68,10 @@ class PaymentRecipesTest {
     }
 
     private String run(Order order, String note, boolean isRefund) {
+        return run(una, order, note, isRefund);
+    }
+
+    private String run(String una, Order order, String note, boolean isRefund) {
         String wish =
                 "{'resourceId': '%s', 'memberId': '%s', 'memberAsked': true, 'allowOverlap': false, 'note': '%s', %s}"
                         .formatted(order.room(), una, note, times(order.hour()));
@@ -161,6 +165,17 @@ class PaymentRecipesTest {
 
         assertThat(List.of(sell(declined, ""), sell(next, ""))).containsExactly("release", "capture");
         assertThat(visitsLeft()).isZero();
+    }
+
+    @Test
+    void an_order_number_that_is_reused_for_another_customer_leaves_her_no_visit() {
+        Order order = order(open, 200);
+        run(STUDIO.member("First").member().id().toString(), order, "", false);
+
+        assertThat(sell(order, "")).isEqualTo("release");
+
+        assertThat(visitsLeft()).isZero();
+        assertThat(statusOf(order)).isEqualTo("CONFIRMED");
     }
 
     @Test
