@@ -12,7 +12,7 @@
 !{var teacher = choice.teacher();}
 !{var lateMove = choice.isLateMove();}
 !{var moving = choice.moving();}
-!{var gone = resource.archived() || slot.start().isBefore(page.now());}
+!{var gone = resource.archived() || slot.start().isBefore(page.now()) || !resource.ownRules().isWithinDays(slot.start());}
 !{var held = choice.held();}
 !{var title = page.text(lacksPass && page.member().isPresent() ? "book.pass.title" : choice.offersWaitlist() ? "waitlist.full" : moving == null ? "book.title" : "move.title");}
 @template.layout(page = page, title = title, content = @`
@@ -76,7 +76,7 @@
           @endif
           </div>
           @endif
-          @if(moving == null && page.member().isPresent())<p><a href="${choice.weeklyLink()}">${page.text("series")}</a></p>@endif
+          @if(moving == null && page.member().isPresent() && new ResourceDays(page, resource).weeksFrom(slot, 2) > 1)<p><a href="${choice.weeklyLink()}">${page.text("series")}</a></p>@endif
         </form>
       @endif
     </div>

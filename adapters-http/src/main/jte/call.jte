@@ -48,7 +48,7 @@
       <select id="resource" name="resource">
         @for(var agenda : day.agendas())
           !{var id = agenda.resource().id().toString();}
-          @if(!agenda.resource().archived())
+          @if(!agenda.resource().archived() && !new ResourceDays(page, agenda.resource()).hasEnded())
             <option value="${id}" selected="${form.typed("resource").equals(id)}">${page.text(agenda.resource().name())}</option>
           @endif
         @endfor

@@ -11,7 +11,7 @@
   <input type="hidden" name="start" value="${group.startValue()}">
   <input type="hidden" name="minutes" value="${group.span().length().toMinutes()}">
   <input type="hidden" name="confirm" value="1">
-  @if(group.seating().isFull())<input type="hidden" name="waitlist" value="1">@endif
+  @if(group.seating().isFull() && !group.isOver())<input type="hidden" name="waitlist" value="1">@endif
 `;}
 !{Content choice = @`
   ${lesson}
@@ -41,14 +41,18 @@
           hx-target="#matches" aria-invalid="${form.fault("who") == null ? null : "true"}" autofocus="${form.fault("who") != null}" aria-describedby="matches">
     </div>
     @if(group.takesNames())
-      <button class="go">${page.text(group.seating().isFull() ? "waitlist.add" : "group.add")}</button>
+      <button class="go">${page.text(group.addKey())}</button>
     @else
       <%-- Otherwise Enter would press the next button, which starts a weekly series. --%>
       <button hidden disabled></button>
     @endif
-    <button name="weekly" value="1">${page.text("series")}</button>
+    @if(!group.isOver())<button name="weekly" value="1">${page.text("series")}</button>@endif
   </form>
-  @if(!group.takesNames())<p>${page.text("waitlist.closed")}</p>@endif
+  @if(!group.takesNames())
+    @if(form.problem() == null)<p>${page.text(group.isOver() ? "fault.register.full" : "waitlist.closed")}</p>@endif
+  @elseif(group.takesCorrections())
+    <p class="soft small">${page.text("group.add.present.text")}</p>
+  @endif
   <div class="stack" id="matches" aria-live="polite">
     @if(form.fault("who") != null)
       <p class="err">${form.fault("who")}</p>
@@ -71,7 +75,7 @@
           @template.input(form = form, id = "email", label = page.text("group.email.optional"), type = "email")
         </div>
         <div class="line">
-          <button name="walkIn" value="1">${page.text(group.addsToWaitlist() ? "waitlist.add" : "schedule.walkIn")}</button>
+          <button name="walkIn" value="1">${page.text(group.addsToWaitlist() ? "waitlist.add" : group.isOver() ? "group.add.present" : "schedule.walkIn")}</button>
           @if(group.includesSingleVisit())<span class="soft small">${page.text("pass.single.walkIn")}</span>@endif
         </div>
       </form>

@@ -3,14 +3,14 @@
 !{var resource = group.resource();}
 !{var title = resource == null ? page.text("group.all") : page.text(resource.name());}
 !{var times = page.times(resource == null ? page.studio().zone() : resource.rules().zone());}
-@template.layout(page = page, title = title, live = group.isOpenLesson(), content = @`
+@template.layout(page = page, title = title, live = group.offersAdding(), content = @`
   <div class="stack loose">
     <div class="stack">
       @template.back(page = page, start = group.span().start())
       <h1>${title}</h1>
       <p class="soft">@template.joined(one = page.dayAndSpan(times, group.span()), other = resource == null ? "" : page.join(page.text(resource.location()), group.teacher().name()))</p>
       <p><strong>${group.headCount()}</strong></p>
-      @if(group.closure().isPresent() && group.closedBookings() == 0)
+      @if(group.isCancelled())
         <p class="state off">@template.icon(name = "x")${page.text(resource != null && resource.isClass() ? "schedule.cancelled" : "resource.closed")}</p>
       @endif
       @template.done(form = group.form())
@@ -25,7 +25,7 @@
       <p class="panel wait">${page.text("moves.title")}. <a href="${page.base()}/studio/resources/${resource.id().toString()}">${page.text("moves.open")}</a></p>
     @endif
     @template.calls(page = page, filter = group.filter(), back = group.path())
-    @if(group.isOpenLesson())@template.classadd(group = group)@endif
+    @if(group.offersAdding())@template.classadd(group = group)@endif
     @if(group.rows().isEmpty())
       <p>${page.text("group.none")}</p>
     @else
@@ -83,7 +83,7 @@
           <div><button name="action" value="substitute">${page.text("substitute.save")}</button></div>
         </form>
       @endif
-      @if(group.canCancel())@template.classcancel(group = group)@endif
+      @if(group.offersCancellingAfterwards())@template.classmissed(group = group)@elseif(group.canCancel())@template.classcancel(group = group)@endif
     </div>
   </div>
 `)

@@ -33,7 +33,7 @@
               <li>
                 <div>
                   <a class="name" href="${base}/resources/${resource.id().toString()}">${page.text(resource.name())}</a>
-                  <p class="soft small">@template.joined(one = page.text(resource.location()), other = page.lengths(resource))@if(resource.capacity() > 1 && offer.next().isPresent()) · ${page.text("home.places", offer.next().get().places(), resource.capacity())}@endif</p>
+                  <p class="soft small">@template.joined(one = page.text(resource.location()), other = page.join(new ResourceDays(page, resource).text(), page.lengths(resource)))@if(resource.capacity() > 1 && offer.next().isPresent()) · ${page.text("home.places", offer.next().get().places(), resource.capacity())}@endif</p>
                 </div>
                 @if(offer.next().isPresent())
                   !{var slot = offer.next().get().slot();}

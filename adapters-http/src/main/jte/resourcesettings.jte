@@ -1,4 +1,3 @@
-@import dev.bookpost.application.booking.ResourceForm
 @import dev.bookpost.domain.text.Texts
 @import dev.bookpost.http.pages.SettingsPages.Settings
 @import java.util.List
@@ -8,7 +7,7 @@
 !{var resource = settings.resources().getFirst();}
 !{var isNew = resource.id() == null;}
 !{var title = isNew ? page.text("settings.new") : page.text(resource.name());}
-@template.settings(settings = settings, shown = ResourceForm.of(resource), title = title, closures = page.text("settings.closures"), head = @`
+@template.settings(settings = settings, version = SettingsPages.version(resource), title = title, closures = page.text("settings.closures"), head = @`
   <a class="back" href="${page.base()}/studio/resources">@template.icon(name = "left")${page.text("nav.resources")}</a>
   <div class="line"><h1>${title}</h1>@if(!isNew)<a class="end" href="${page.base()}/resources/${resource.id().toString()}">${page.text("settings.member")}</a>@endif</div>
   @if(!isNew)
@@ -42,6 +41,13 @@
     <h2>${settings.hoursTitle()}</h2>
     <p class="soft small">${page.text("settings.hours.text", page.times(resource.rules().zone()).place())}</p>
     @template.hours(form = form)
+  </section>
+  <section class="stack">
+    <div class="stack tight"><h2>${page.text("settings.days")}</h2><p class="soft small">${page.text("settings.days.text")}</p></div>
+    <div class="fields two">
+      @template.input(form = form, id = "firstDay", label = page.text("setting.firstDay"), type = ResourceDays.inputType(form, "firstDay"))
+      @template.input(form = form, id = "lastDay", label = page.text("setting.lastDay"), type = ResourceDays.inputType(form, "lastDay"))
+    </div>
   </section>
 `, below = @`
   <div>

@@ -23,8 +23,8 @@
       @endif
       <form class="stack" method="post">
         <p>${page.text("group.member")}: <strong>${view.member().name()}</strong></p>
-        @template.input(form = form, id = "weeks", label = page.text("series.weeks"), type = "number", value = "4",
-            hint = page.text("series.hint"))
+        @template.input(form = form, id = "weeks", label = page.text("series.weeks"), type = "number", value = String.valueOf(view.suggestedWeeks()),
+            hint = page.text("series.hint") + " " + view.days().seriesEnd())
         @if(view.resource().requirements().pass())<p>${page.text("series.visits", view.visitsLeft())}</p>@endif
         <button class="${view.conflicts().isEmpty() ? "go" : null}">${page.text("series.book")}</button>
       </form>

@@ -1,7 +1,7 @@
 @import dev.bookpost.http.pages.SettingsPages.Settings
 @import gg.jte.Content
 @param Settings settings
-@param Record shown
+@param int version
 @param String title
 @param Content head
 @param Content list = null
@@ -49,7 +49,7 @@
     @if(page.isForOperator())
       <form class="stack loose" method="post" action="?" id="settings">
         <button class="hide" tabindex="-1" aria-hidden="true">${page.text("settings.save")}</button><%-- what the Enter key presses; else it would remove a closure --%>
-        <input type="hidden" name="seen" value="${form.typed("seen").isEmpty() || outdated != null ? String.valueOf(shown.hashCode()) : form.typed("seen")}" autocomplete="off">
+        <input type="hidden" name="seen" value="${form.typed("seen").isEmpty() || outdated != null ? String.valueOf(version) : form.typed("seen")}" autocomplete="off">
         ${fields}
         <div class="line"><button class="go">${page.text("settings.save")}</button><a class="btn" href="${page.base()}/studio/resources">${page.text("settings.leave")}</a></div>
       </form>

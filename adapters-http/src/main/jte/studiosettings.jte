@@ -4,7 +4,7 @@
 !{var form = settings.form();}
 !{var page = form.page();}
 !{var path = page.base() + "/studio/resources/";}
-@template.settings(settings = settings, shown = StudioForm.of(page.studio()), title = page.text("settings.title"), closures = page.text("settings.closures.all"), head = @`
+@template.settings(settings = settings, version = StudioForm.of(page.studio()).hashCode(), title = page.text("settings.title"), closures = page.text("settings.closures.all"), head = @`
   <div class="line"><h1>${page.text("settings.title")}</h1>@if(page.isForOperator())<a class="btn go end" href="${path}new">${page.text("settings.add")}</a>@endif</div>
   <p class="line"><a href="#studio">${page.text("settings.studio.link")}</a><a href="#closures">${page.text("setting.closures")}</a></p>
 `, list = @`
@@ -14,7 +14,7 @@
     <ul class="rows">
       @for(var resource : settings.resources())
         <li><div><a class="name" href="${path}${resource.id().toString()}">${page.text(resource.name())}</a><p class="soft small">${page.text(resource.location())}</p></div>
-          <span class="soft small">${resource.archived() ? page.text("setting.archived") : page.lengths(resource)}</span></li>
+          <span class="soft small">${resource.archived() ? page.text("setting.archived") : page.join(new ResourceDays(page, resource).text(), page.lengths(resource))}</span></li>
       @endfor
     </ul>
   @elseif(page.isForOperator())

@@ -63,3 +63,13 @@ group by member_id;
 
 update booking set pass_id = md5('pass' || member_id)::uuid
 where resource_id in (select id from resource where requires_pass);
+
+-- A workshop on one Saturday, one to two weeks away, with the reformer class's teacher and room.
+insert into resource (
+    section, names, descriptions, locations, capacity, hours, lengths, every_minutes, time_zone,
+    notice_hours, horizon_days, free_cancel_hours, teacher, room, first_day, last_day)
+select '{"en": "Classes", "ko": "그룹 수업"}', '{"en": "Healthy back workshop", "ko": "건강한 허리 워크숍"}',
+       '{"en": "Two hours of exercises that you can repeat at home.", "ko": "집에서도 할 수 있는 운동을 두 시간 동안 배워요."}',
+       '{"en": "Studio A", "ko": "스튜디오 A"}', 10, '{"sat": "14:00-16:00"}', array[120], 120, 'Asia/Seoul',
+       1, 30, 48, '최유나', 'Studio A', saturday, saturday
+from (select current_date + 13 - extract(dow from current_date)::int) next (saturday);

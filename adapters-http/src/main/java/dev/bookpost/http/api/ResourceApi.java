@@ -10,6 +10,7 @@ import dev.bookpost.application.booking.ResourceForm;
 import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.StudioForm;
 import dev.bookpost.application.booking.internal.SlotSearch;
+import dev.bookpost.application.booking.internal.TypedDays;
 import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Members;
@@ -31,9 +32,11 @@ import java.util.UUID;
 
 /** The studio, and what can be booked there. */
 public record ResourceApi(Resources resources, Members members) {
+    private static final List<String> DAYS = List.of("firstDay", "lastDay");
+
 
     /** @param name in the language of the reader */
-    record ResourceJson(UUID id, String name, @JsonUnwrapped ResourceForm form) {}
+    record ResourceJson(UUID id, String name, @JsonUnwrapped ResourceForm form, @JsonUnwrapped TypedDays days) {}
 
     record SlotJson(@JsonUnwrapped Slot slot, int free) {}
 
@@ -48,11 +51,13 @@ public record ResourceApi(Resources resources, Members members) {
         routes.get("/api/resources", this::list);
         routes.post("/api/resources", ctx -> {
             Member operator = new Request(ctx).member(members);
-            ResourceForm form = merge(ctx, Map.of(), new Request(ctx).body(ObjectNode.class), ResourceForm.class);
+            ObjectNode body = new Request(ctx).body(ObjectNode.class);
+            ResourceForm form = merge(ctx, Map.of(), body.deepCopy().remove(DAYS), ResourceForm.class);
+            TypedDays days = mergeDays(ctx, TypedDays.NONE, body);
             String key = Optional.ofNullable(ctx.header("Idempotency-Key"))
                     .filter(given -> !given.isEmpty())
                     .orElseGet(() -> UUID.randomUUID().toString());
-            Resource added = new Request(ctx).markIfReplay(resources.addOrReplay(operator, key, form));
+            Resource added = new Request(ctx).markIfReplay(resources.addOrReplay(operator, key, form, days));
             ctx.status(201).header("Location", "resources/" + added.id()).json(json(ctx, added));
         });
         routes.get("/api/resources/{id}", ctx -> ctx.json(json(ctx, resources.get(Request.id(ctx)))));
@@ -70,13 +75,23 @@ public record ResourceApi(Resources resources, Members members) {
         Page<Resource> page = new ListFilters(ctx).archived(() -> isStaff(request))
                 ? resources.archived(request.member(members), request.page())
                 : resources.list(request.page());
-        ctx.json(page.map(resource -> json(ctx, resource)));
+        List<Resource> current = page.items().stream()
+                .filter(resource -> !resource.ownRules().hasEnded(resources.clock().instant()))
+                .toList();
+        boolean showsAll = current.size() == page.items().size() || isStaff(request);
+        ctx.json((showsAll ? page : new Page<>(current, page.next())).map(resource -> json(ctx, resource)));
     }
 
     private Resource change(Context ctx, ObjectNode given) {
         Request request = new Request(ctx);
         return resources.change(
-                request.member(members), Request.id(ctx), present -> merge(ctx, present, given, ResourceForm.class));
+                request.member(members), Request.id(ctx),
+                present -> merge(ctx, ResourceForm.of(present), given.deepCopy().remove(DAYS), ResourceForm.class),
+                present -> mergeDays(ctx, TypedDays.of(present), given));
+    }
+
+    private static TypedDays mergeDays(Context ctx, TypedDays present, ObjectNode given) {
+        return merge(ctx, present, given.deepCopy().retain(DAYS), TypedDays.class);
     }
 
     private void slots(Context ctx) {
@@ -108,7 +123,7 @@ public record ResourceApi(Resources resources, Members members) {
 
     private static ResourceJson json(Context ctx, Resource resource) {
         String name = resource.name().in(new Request(ctx).locale());
-        return new ResourceJson(resource.id(), name, ResourceForm.of(resource));
+        return new ResourceJson(resource.id(), name, ResourceForm.of(resource), TypedDays.of(resource));
     }
 
     /** Fields that are given replace the present ones; null gives a field its default back. */

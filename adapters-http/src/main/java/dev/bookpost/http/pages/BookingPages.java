@@ -163,11 +163,12 @@ public record BookingPages(Pages pages) {
         /** Says what has happened and who did it, to the member or to staff. */
         String statusText(BookingTerms terms) {
             BookingState state = booking.state();
-            if (isOwn() && look == Look.PAST && booking.details().waived() && resource.rules().isClosed(booking.slot())) {
-                return page().text("booking.PAST.CLOSED");
-            }
             if (isOwn() && look == Look.PAST && CalledOff.of(booking, resource, page().now()).isPresent()) {
-                return page().text("booking.PAST.DROPPED");
+                boolean wasClosed = booking.details().waived() && resource.rules().isClosed(booking.slot());
+                return page().text(wasClosed ? "booking.PAST.CLOSED" : "booking.PAST.DROPPED");
+            }
+            if (booking.wasCancelledAfterwards()) {
+                return page().text(isOwn() ? "booking.PAST.DROPPED" : "booking.staff.CANCELLED.AFTERWARDS");
             }
             Object cause = terms.has(BookingTerms.Mark.CANCELLED_BY_DESK) ? "DESK"
                     : terms.has(BookingTerms.Mark.OFFER_EXPIRED) ? "OFFER"

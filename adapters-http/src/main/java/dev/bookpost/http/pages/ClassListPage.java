@@ -1,6 +1,7 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.attendance.AttendanceRegister;
+import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.timetable.internal.Rosters;
@@ -19,6 +20,8 @@ import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.pass.PassLedger;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.Register;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.http.pages.BookingPages.Booked;
@@ -178,6 +181,63 @@ record ClassListPage(Pages pages) {
                             .isEmpty();
         }
 
+        boolean isOver() {
+            return !span.end().isAfter(form().page().now());
+        }
+
+        private List<Booking> liveBookings() {
+            return rows.stream()
+                    .map(row -> row.booked().booking())
+                    .filter(booking -> booking.state().isLive() && booking.slot().equals(span))
+                    .toList();
+        }
+
+        /** Whether a closure has cancelled this time. One that was added after the class had taken place has not. */
+        boolean isCancelled() {
+            return closure().isPresent()
+                    && closedBookings == 0
+                    && (resource == null || !Register.tookPlace(resource, span, liveBookings(), form().page().now()));
+        }
+
+        /** Whether the visitor can still add someone who came, or say that the session did not take place. */
+        boolean takesCorrections() {
+            Page page = form().page();
+            return resource != null
+                    && page.runsDesk()
+                    && Register.isOpenForCorrections(span, page.now())
+                    && Register.isSession(resource, span, liveBookings())
+                    && Register.tookPlace(resource, span, liveBookings(), page.now());
+        }
+
+        /** A correction that was refused comes back with what was typed, although it can no longer be made. */
+        private boolean wasRefused(String action) {
+            return resource != null
+                    && isOver()
+                    && form().page().runsDesk()
+                    && form().refusal() != null
+                    && form().typed("action").equals(action);
+        }
+
+        boolean offersAdding() {
+            return isOpenLesson() || takesCorrections() || wasRefused("add");
+        }
+
+        boolean offersCancellingAfterwards() {
+            return takesCorrections() || wasRefused("");
+        }
+
+        boolean hasAttendees() {
+            return liveBookings().stream().anyMatch(ChangePolicy::isAttended);
+        }
+
+        /** Returns the key of the text on the button that adds someone. */
+        String addKey() {
+            if (isOver()) {
+                return "group.add.present";
+            }
+            return seating.isFull() ? "waitlist.add" : "group.add";
+        }
+
         boolean canCancel() {
             return isOpenLesson()
                     || (roster.ahead() > closedBookings && form().page().runsDesk());
@@ -197,10 +257,9 @@ record ClassListPage(Pages pages) {
         }
 
         boolean addsToWaitlist() {
-            return seating.isFull() && !form().has("weekly");
-        }
+            return seating.isFull() && !form().has("weekly") && !isOver(); }
 
-        String startValue() {
+ String startValue() {
             return new LocalTimeField("start", form().page().studio().zone()).write(span.start());
         }
     }
@@ -266,15 +325,14 @@ record ClassListPage(Pages pages) {
         Slot span = span(ctx);
         String here = path(resource.getOrNull(), span);
         return switch (form.typed("action")) {
-            case "add" -> add(new DeskForm(useCases, actor, form), resource.get(), here);
+            case "add" -> add(new DeskForm(useCases, actor, form), resource.get(), span);
             case "attendance" -> {
                 Booking booking = recordAttendance(pages, form, form.id("booking"));
                 String cursor = ctx.queryParam("cursor");
                 yield here + (cursor == null ? "" : "&cursor=" + Pages.encode(cursor)) + "#booking-" + booking.id();
             }
             case "leave" -> {
-                useCases.waitlists().leave(actor, form.id("entry"));
-                yield here;
+                useCases.waitlists().leave(actor, form.id("entry")); yield here + "&done=left";
             }
             case "substitute" -> {
                 useCases.timetable().substitute(actor, resource.get(), span, form.typed("teacher"));
@@ -291,17 +349,30 @@ record ClassListPage(Pages pages) {
                                 .closedBookings()
                                 .cancel(actor, resource.getOrNull(), span, form.typed("reason"));
             case "" -> {
-                int cancelled = useCases.bookings().cancelAll(actor, resource.getOrNull(), span, form.typed("reason"));
+                int cancelled = cancel(actor, resource.getOrNull(), span, form);
                 yield here + (cancelled == 0 && form.has("empty") ? "&done=closed" : "&cancelled=" + cancelled);
             }
             default -> throw new Refusal(Code.INVALID_REQUEST);
         };
     }
+    /** A form that was opened during the session and sent after it is a correction too. */
+    private int cancel(Member actor, @Nullable UUID resourceId, Slot span, Form form) {
+        Bookings bookings = pages.useCases().bookings();
+        return resourceId == null || span.end().isAfter(form.page().now())
+                ? bookings.cancelAll(actor, resourceId, span, form.typed("reason"))
+                : bookings.cancelAfterwards(actor, resourceId, span, form.typed("reason"));
+    }
+
     /** A name that is not exact is a search, not a mistake: the page comes back with the members that match. */
-    private static String add(DeskForm desk, UUID resourceId, String here) {
+    private static String add(DeskForm desk, UUID resourceId, Slot span) {
         Form form = desk.form();
+        String here = path(resourceId, span);
         if (desk.isAboutOnePerson()) {
-            return desk.submit(resourceId, booking -> here);
+            if (!desk.isCorrection(span)) {
+                return desk.submit(resourceId, booking -> here + "&done=added");
+            }
+            desk.addAttendee(resourceId, span);
+            return here + "&done=attended";
         }
         String who = Typed.line(form.typed("who"), MAX_QUERY)
                 .orElseThrow(() -> new Refusal(Map.of("who", "fault.who.missing")));

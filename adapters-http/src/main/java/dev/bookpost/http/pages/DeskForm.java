@@ -12,6 +12,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberQuery;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.studio.internal.Register;
 import dev.bookpost.http.UseCases;
 import java.time.Duration;
 import java.util.List;
@@ -36,13 +37,27 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
         }
         if (form.has("waitlist")) {
             useCases.waitlists().join(operator, member().id(), resourceId, slot, "");
-            return ClassListPage.path(resourceId, slot);
+            return ClassListPage.path(resourceId, slot) + "&done=waiting";
         }
         Booking booking = book(resourceId, slot);
         if (!booking.state().isLive()) { // an old form was sent again after its booking was cancelled
             throw new Refusal(Code.IDEMPOTENCY_CONFLICT);
         }
         return pathAfterBooking.apply(booking);
+    }
+
+    /** Whether the form adds someone to a session that has ended. */
+    boolean isCorrection(Slot session) {
+        return !form.has("weekly") && !form.has("waitlist") && !session.end().isAfter(form.page().now());
+    }
+
+    /** Adds someone who came. */
+    void addAttendee(UUID resourceId, Slot session) {
+        Access.toRunDesk(operator);
+        if (!Register.isOpenForCorrections(session, form.page().now())) { // before a walk-in gets an account
+            throw Refusal.because(Code.WRONG_STATE, "fault.register.closed");
+        }
+        useCases.bookings().addAttendee(operator, wish(resourceId, session), includesSingleVisit());
     }
 
     /** Whether the form names a chosen member, a new walk-in, or exactly one member in full. */
@@ -77,16 +92,25 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
     }
 
     private Booking book(UUID resourceId, Slot slot) {
+        Wish request = wish(resourceId, slot);
+        return includesSingleVisit()
+                ? useCases.bookings().bookWithSingleVisit(operator, request)
+                : useCases.bookings().book(operator, request, BookingWindow.OVERRIDDEN);
+    }
+
+    private boolean includesSingleVisit() {
+        return form.has("singleVisit") || form.has("walkIn");
+    }
+
+    private Wish wish(UUID resourceId, Slot slot) {
         boolean sendConfirmation = !form.typed("confirm").isEmpty();
         Wish request = new Wish(resourceId, member().id(), slot, "", form.key(), sendConfirmation);
         if (form.typed("again").isEmpty()
                 && useCases.bookings().atSameTime(operator, request).isPresent()) {
             throw new Refusal(Code.WRONG_STATE, Map.of("again", "book.held.member"), List.of());
         }
-        return form.has("singleVisit") || form.has("walkIn")
-                ? useCases.bookings().bookWithSingleVisit(operator, request)
-                : useCases.bookings().book(operator, request, BookingWindow.OVERRIDDEN);
-    }
+        return request;
+}
 
     /** A name that is not exact is a search, not a mistake. Returns what to do next, or null if there was no search. */
     @Nullable

@@ -1,8 +1,12 @@
 package dev.bookpost.http.pages;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.application.booking.ResourceForm;
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
+import dev.bookpost.application.booking.internal.TypedDays;
 import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.http.Json;
 import java.text.Normalizer;
 import java.time.Duration;
@@ -48,6 +52,17 @@ record ResourceFields(Form form) {
         return Json.MAPPER
                 .convertValue(values, ResourceForm.class)
                 .withUsableHours(form.page().studio(), form.page().now());
+    }
+
+    /** A post without these fields keeps the present days, and an empty field removes one. */
+    TypedDays days(Resource present) {
+        TypedDays saved = TypedDays.of(present);
+        return new TypedDays(day("firstDay", saved.firstDay()), day("lastDay", saved.lastDay()));
+    }
+
+    private @Nullable String day(String field, @Nullable String saved) {
+        String typed = form.typedOr(field, requireNonNullElse(saved, "")).strip();
+        return typed.isEmpty() ? null : typed;
     }
 
     private List<Integer> lengths() {

@@ -7,6 +7,7 @@ import dev.bookpost.application.booking.Resources.Offer;
 import dev.bookpost.domain.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -81,6 +82,9 @@ public record ResourcePages(Pages pages) {
 
         /** Why nothing is free on this day. */
         String reason(LocalDate day) {
+            if (!resource.ownRules().hours().days().includes(day)) {
+                return page.text("resource.noSession");
+            }
             return switch (resource.rules().whyNothingIsFree(day, minutes, page.now())) {
                 case FULL -> page.text("full");
                 case CLOSED -> page.join(
@@ -111,8 +115,10 @@ public record ResourcePages(Pages pages) {
         Resource resource = page.member().map(known::openTo).orElse(known);
         LocalDate today = LocalDate.ofInstant(page.now(), resource.rules().zone());
         LocalDate day = ctx.queryParamAsClass("day", LocalDate.class).getOrNull();
+        DayRange days = resource.ownRules().hours().days();
+        LocalDate wanted = days.startingFrom(day == null ? today : day);
         LocalDate first = ctx.queryParamAsClass("week", LocalDate.class)
-                .getOrDefault(day == null ? today : today.plusWeeks(ChronoUnit.WEEKS.between(today, day)));
+                .getOrDefault(today.plusWeeks(ChronoUnit.WEEKS.between(today, wanted)));
         int minutes = ctx.queryParamAsClass("minutes", Integer.class).check(ResourcePages::isLength, "fault.minutes")
                 .getOrDefault(moving == null
                         ? resource.rules().shortestLength()
@@ -126,9 +132,9 @@ public record ResourcePages(Pages pages) {
         LocalDate firstFree = free.stream()
                 .findFirst()
                 .map(slot -> LocalDate.ofInstant(slot.slot().start(), resource.rules().zone()))
-                .orElse(first);
+                .orElse(days.startingFrom(first).isBefore(end) ? days.startingFrom(first) : first);
         Booked.change(pages, ctx, moving, "resource.jte", new Week(
-                page, resource, moving, minutes, first, day == null ? firstFree : day, free,
+                page, resource, moving, minutes, first, day == null || !days.includes(day) && day.isBefore(first) ? firstFree : day, free,
                 moving != null && page.runsDesk() && ctx.queryParam("direct") != null));
     }
 

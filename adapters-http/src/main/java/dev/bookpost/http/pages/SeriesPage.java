@@ -20,6 +20,8 @@ import org.jspecify.annotations.NullMarked;
 /** Booking the same time every week, for oneself or for a member. */
 @NullMarked
 record SeriesPage(Pages pages, Limits limits) {
+    private static final int LONGEST_COURSE = 12;
+
     record View(
             Form form,
             Resource resource,
@@ -41,7 +43,17 @@ record SeriesPage(Pages pages, Limits limits) {
         }
 
         int available() {
-            return form.count("weeks") - conflicts.size();
+            return days().weeksFrom(slot, form.count("weeks")) - conflicts.size();
+        }
+
+        ResourceDays days() {
+            return new ResourceDays(form.page(), resource);
+        }
+
+        /** Suggests the rest of a course, and otherwise four weeks. */
+        int suggestedWeeks() {
+            int left = days().weeksFrom(slot, LONGEST_COURSE + 1);
+            return left <= LONGEST_COURSE ? left : 4;
         }
     }
 

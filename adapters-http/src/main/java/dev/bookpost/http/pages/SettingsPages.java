@@ -10,6 +10,7 @@ import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.Resources.Closed;
 import dev.bookpost.application.booking.StudioForm;
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
+import dev.bookpost.application.booking.internal.TypedDays;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.domain.Faults;
@@ -173,12 +174,14 @@ public record SettingsPages(Pages pages) {
         Access.toChange(operator);
         Resource before = isNew(ctx) ? example(form.page().studio()) : resources().get(ResourcePages.id(ctx));
         ResourceFields fields = new ResourceFields(form);
-        new SaveWarnings(form).check(
-                before, fields.read(isNew(ctx) ? List.of() : seen(form, ResourceForm.of(before)).closures()));
+        Function<Resource, ResourceForm> edit = present -> {
+            refuseUnlessSeen(form, version(present));
+            return fields.read(ResourceForm.of(present).closures());
+        };
+        new SaveWarnings(form).check(before, isNew(ctx) ? fields.read(List.of()) : edit.apply(before), fields.days(before));
         Resource saved = isNew(ctx)
-                ? resources().add(operator, form.key(), fields.read(List.of()))
-                : resources().change(
-                        operator, ResourcePages.id(ctx), present -> fields.read(seen(form, present).closures()));
+                ? resources().add(operator, form.key(), fields.read(List.of()), fields.days(before))
+                : resources().change(operator, ResourcePages.id(ctx), edit, fields::days);
         TimeRules rules = saved.ownRules();
         return afterSaving(form, PATH + "/" + saved.id(), saved.id(), rules.closures(), rules.zone());
     }
@@ -199,9 +202,18 @@ public record SettingsPages(Pages pages) {
     }
 
     /** Who sends an old page must not undo unseen what others have saved. */
-    private static <T extends Record> T seen(Form form, T present) {
-        new Faults().unless(form.typed("seen").equals("" + present.hashCode()), "seen", "fault.seen").refuse();
+    private static void refuseUnlessSeen(Form form, int version) {
+        new Faults().unless(form.typed("seen").equals("" + version), "seen", "fault.seen").refuse();
+    }
+
+    private static StudioForm seen(Form form, StudioForm present) {
+        refuseUnlessSeen(form, present.hashCode());
         return present;
+    }
+
+    /** Changes with every saved edit. Without days, it is the value that pages of release 0.10 send. */
+    static int version(Resource resource) {
+        return ResourceForm.of(resource).hashCode() + TypedDays.of(resource).hashCode();
     }
 
     private Resources resources() {
@@ -224,6 +236,7 @@ public record SettingsPages(Pages pages) {
     static Form showing(Page page, Resource resource) {
         ResourceForm present = ResourceForm.of(resource);
         Form form = Form.showing(page, present);
+        form.fields().putAll(Form.showing(page, TypedDays.of(resource)).fields());
         form.fields().put("holdTime", List.of(hours(resource.holdTime())));
         form.fields().put("reminderLead", List.of(hours(resource.reminderLead())));
         if (present.hours() == null) { // always open; empty fields would close it

@@ -19,6 +19,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Brand;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Localized;
@@ -169,7 +170,8 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
                 rules.zone().getId(), Json.write(rules.hours().text()), Json.write(rules.closures()),
                 rules.lengths().toArray(Integer[]::new), rules.everyMinutes(), rules.breakMinutes(),
                 rules.noticeHours(), rules.horizonDays(), resource.freeCancelHours(), resource.maxPerMember(),
-                resource.requirements().pass(), resource.requirements().teacher(), resource.requirements().room());
+                resource.requirements().pass(), resource.requirements().teacher(), resource.requirements().room(),
+                rules.hours().days().first(), rules.hours().days().last());
         db.insertInto(RESOURCE).set(row).onConflict(RESOURCE.ID).doUpdate().set(row).execute();
     }
 
@@ -189,7 +191,8 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
         TimeRules rules = new TimeRules(
                 ZoneId.of(row.getTimeZone()), new OpeningHours(Json.read(row.getHours(), TEXTS)),
                 Json.read(row.getClosures(), CLOSURES), List.of(row.getLengths()),
-                row.getEveryMinutes(), row.getBreakMinutes(), row.getNoticeHours(), row.getHorizonDays());
+                row.getEveryMinutes(), row.getBreakMinutes(), row.getNoticeHours(), row.getHorizonDays())
+                .withDays(new DayRange(row.getFirstDay(), row.getLastDay()));
         return new Resource(
                 row.getId(), studio, text(row.getNames()), text(row.getSection()),
                 text(row.getDescriptions()), text(row.getLocations()), row.getCapacity(), row.getFreeCancelHours(),

@@ -48,7 +48,9 @@ public record Agenda(Resource resource, List<Visit> visits, Slot day, Instant no
 
     /** When it is open or booked, also beyond this day. */
     public List<Slot> hours() {
-        Stream<Slot> openings = days().flatMap(date -> rules().hours().on(date, rules().zone()).stream());
+        Stream<Slot> openings = days().flatMap(date -> rules().hours().on(date, rules().zone()).stream())
+                .filter(opening -> rules().isWithinDays(opening.start())
+                        || rules().isWithinDays(opening.end().minusSeconds(1)));
         return Stream.concat(openings, visits.stream().map(visit -> visit.booking().slot()))
                 .filter(day::overlaps)
                 .toList();

@@ -139,7 +139,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
         ChangePolicy policy = facts.policy(before, locks.resource(before.resourceId()));
         boolean late = !actor.role().runsDesk() && policy.isLate(clock.instant());
         if (policy.isChangedByStudio()) {
-            new PassExtension(locks.tx()).keepUsable(before, policy.resource());
+            new PassExtension(locks.tx(), locks.lifecycle().now()).keepUsable(before, policy.resource());
         }
         if (before.state().status() == Status.CONFIRMED && moved.state().status() == Status.PENDING) {
             InternalRepositories.of(locks.tx())

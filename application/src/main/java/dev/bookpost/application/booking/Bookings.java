@@ -146,6 +146,18 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         return changes().reschedule(actor, id, slot, window, seen, allowOverlap, Projection.VIEW);
     }
 
+    /** Adds someone who came to a session that has ended. If she lacks a pass, a single visit can be issued with the booking. */
+    @Internal
+    public Booking addAttendee(Member actor, Wish wish, boolean singleVisit) {
+        return new RegisterCorrections(transactions, approvals.lifecycle()).addAttendee(actor, wish, singleVisit);
+    }
+
+    /** Records that a session which has ended did not take place, and returns how many bookings that cancelled. */
+    @Internal
+    public int cancelAfterwards(Member actor, UUID resourceId, Slot session, String reason) {
+        return new RegisterCorrections(transactions, approvals.lifecycle()).cancelSession(actor, resourceId, session, reason);
+    }
+
     private NewBookings newBookings() {
         return new NewBookings(transactions, approvals, clock);
     }

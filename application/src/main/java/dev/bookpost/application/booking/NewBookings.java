@@ -93,7 +93,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                 locks.notes().holdForAddress(id);
             }
             if (options.singleVisit()) {
-                issueVisitIfNeeded(tx, member, resource, wish.slot());
+                issueVisitIfNeeded(lifecycle(), tx, member, resource, wish.slot());
             }
             Booking added = lifecycle().apply(locks, new BookingEvent.Created(booking, wish.confirm()));
             return new BookingResult(locks.view(added), false);
@@ -101,7 +101,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
     }
 
     /** Bookings store it, so it must stay the same for a request without a pass. */
-    private static int hashOf(Wish wish, String note, @Nullable UUID passId) {
+    static int hashOf(Wish wish, String note, @Nullable UUID passId) {
         int hash = Objects.hash(
                 wish.resourceId(),
                 wish.memberId(),
@@ -137,8 +137,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
         return needsOwner ? List.of(wish.memberId(), callerId) : List.of(wish.memberId());
     }
 
-    private void issueVisitIfNeeded(Transaction tx, Member member, Resource resource, Slot slot) {
-        if (lifecycle().objectionTo(tx, member.id(), resource, slot).equals(Optional.of(Code.PASS_REQUIRED))) {
+    static void issueVisitIfNeeded(BookingLifecycle lifecycle, Transaction tx, Member member, Resource resource, Slot slot) { if (lifecycle.objectionTo(tx, member.id(), resource, slot).equals(Optional.of(Code.PASS_REQUIRED))) {
             // Unrestricted, so that it is still usable if the booking is moved or the studio cancels it.
             StudioRepositories.of(tx)
                     .passes()

@@ -4,6 +4,7 @@ import static dev.bookpost.domain.text.Localized.NONE;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
+import dev.bookpost.application.booking.internal.TypedDays;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.domain.booking.Requirements;
@@ -65,13 +66,13 @@ public record ResourceForm(
                 resource.requirements().pass(), resource.requirements().teacher(), resource.requirements().room());
     }
 
-    Resource toResource(UUID id, Studio studio, Instant now) {
+    Resource toResource(UUID id, Studio studio, TypedDays days, Instant now) {
         Faults faults = new Faults();
         ZoneId zone = faults.read("timeZone", timeZone, studio.zone(), "fault.zone", ZoneId::of);
         List<Integer> minutes = faults.read("lengths", lengths, List.of(), "fault.lengths", ResourceForm::readLengths);
         TimeRules rules = new TimeRules(
                 zone,
-                readHours(faults, minutes.stream().min(Integer::compare).orElse(0)),
+                readHours(faults, minutes.stream().min(Integer::compare).orElse(0)).withDays(days.read(faults)),
                 faults.read("closures", closures, List.of(), "fault.closures", all -> ClosureForm.read(all, zone, now)),
                 minutes,
                 number(faults, "everyMinutes", everyMinutes, 0), number(faults, "breakMinutes", breakMinutes, 0),
@@ -131,7 +132,7 @@ public record ResourceForm(
 
     /** Refuses opening hours that fit no booking. Only pages ask for this, because the API has always accepted them. */
     public ResourceForm withUsableHours(Studio studio, Instant now) {
-        TimeRules rules = toResource(null, studio, now).ownRules();
+        TimeRules rules = toResource(null, studio, TypedDays.NONE, now).ownRules();
         Faults faults = new Faults();
         for (String day : rules.hours().daysTooShortFor(Duration.ofMinutes(rules.shortestLength()))) {
             faults.unless(rules.lengths().isEmpty(), "hours." + day, "fault.hours.short|" + rules.shortestLength());

@@ -5,6 +5,7 @@ import dev.bookpost.application.booking.internal.ChangedDetails;
 import dev.bookpost.application.booking.internal.ChangedSessions;
 import dev.bookpost.application.booking.internal.ClosedTimes;
 import dev.bookpost.application.booking.internal.SlotSearch;
+import dev.bookpost.application.booking.internal.TypedDays;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Page;
@@ -27,7 +28,6 @@ import dev.bookpost.domain.studio.internal.Created;
 import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -91,7 +91,12 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     /** Returns a resource as a form describes it, without saving anything. */
     public Resource preview(Resource present, ResourceForm form) {
-        return form.toResource(present.id(), present.studio(), clock.instant());
+        return preview(present, form, TypedDays.of(present));
+    }
+
+    @Internal
+    public Resource preview(Resource present, ResourceForm form, TypedDays days) {
+        return form.toResource(present.id(), present.studio(), days, clock.instant());
     }
 
     /** Operators created before the studio had a time zone got the default one. */
@@ -204,10 +209,15 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     /** @param requestKey the same key and names give the same resource again */
     public Resource add(Member operator, String requestKey, ResourceForm form) {
+        return add(operator, requestKey, form, TypedDays.NONE);
+    }
+
+    @Internal
+    public Resource add(Member operator, String requestKey, ResourceForm form, TypedDays days) {
         Access.toChange(operator);
         UUID id = UUID.nameUUIDFromBytes((requestKey + form.names()).getBytes(StandardCharsets.UTF_8));
         return transactions.call(tx -> {
-            Resource resource = form.toResource(id, tx.resources().studio(), clock.instant());
+            Resource resource = form.toResource(id, tx.resources().studio(), days, clock.instant());
             saveNew(tx, resource);
             return resource;
         });
@@ -215,20 +225,21 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     /** Like {@link #add}, but a repeated key never changes the resource: different values are a conflict. */
     public Resource addOnce(Member operator, String requestKey, ResourceForm form) {
-        return addOrReplay(operator, requestKey, form).value();
+        return addOrReplay(operator, requestKey, form, TypedDays.NONE).value();
     }
 
     /** Like {@link #addOnce}, and tells whether the request was a repeat. */
     @Internal
-    public Created<Resource> addOrReplay(Member operator, String requestKey, ResourceForm form) {
+    public Created<Resource> addOrReplay(Member operator, String requestKey, ResourceForm form, TypedDays days) {
         Access.toChange(operator);
         UUID id = UUID.nameUUIDFromBytes((operator.id() + " " + requestKey).getBytes(StandardCharsets.UTF_8));
         return transactions.call(tx -> {
-            Resource resource = form.toResource(id, tx.resources().lockStudio(), clock.instant());
+            Resource resource = form.toResource(id, tx.resources().lockStudio(), days, clock.instant());
             Optional<Resource> earlier = tx.resources().find(id);
             if (earlier.isEmpty()) {
                 saveNew(tx, resource);
-            } else if (!ResourceForm.of(earlier.get()).equals(ResourceForm.of(resource))) {
+            } else if (!ResourceForm.of(earlier.get()).equals(ResourceForm.of(resource))
+                    || !TypedDays.of(earlier.get()).equals(TypedDays.of(resource))) {
                 throw new Refusal(Refusal.Code.IDEMPOTENCY_CONFLICT);
             }
             return new Created<>(resource, earlier.isPresent());
@@ -243,11 +254,18 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     /** @param change is given the present state, which nobody else changes meanwhile */
     public Resource change(Member operator, UUID id, UnaryOperator<ResourceForm> change) {
+        return change(operator, id, present -> change.apply(ResourceForm.of(present)), TypedDays::of);
+    }
+
+    /** Also changes the first and last day. Both functions are given the present resource. */
+    @Internal
+    public Resource change(
+            Member operator, UUID id, Function<Resource, ResourceForm> form, Function<Resource, TypedDays> days) {
         Access.toChange(operator);
         return edit(tx -> {
             BookingLocks locks = lifecycle.lockToChange(tx, id, List.of());
             Resource present = locks.resource(id);
-            Resource edited = change.apply(ResourceForm.of(present)).toResource(id, present.studio(), clock.instant());
+            Resource edited = form.apply(present).toResource(id, present.studio(), days.apply(present), clock.instant());
             ChangedSessions sessions = new ChangedSessions(tx, present, edited, clock.instant());
             Resource changed = sessions.carry();
             locks.save(changed);
@@ -290,7 +308,9 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     public List<Offer> offers() {
         Instant now = clock.instant();
         return transactions.call(tx -> {
-            List<Resource> resources = tx.resources().list(false, EVERYTHING).items();
+            List<Resource> resources = tx.resources().list(false, EVERYTHING).items().stream()
+                    .filter(resource -> !resource.ownRules().hasEnded(now))
+                    .toList();
             Map<UUID, FreeSlot> first = FreeTimes.firstOfEach(tx, resources, now);
             return resources.stream()
                     .map(resource -> new Offer(resource, Optional.ofNullable(first.get(resource.id()))))

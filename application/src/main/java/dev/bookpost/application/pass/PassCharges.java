@@ -85,7 +85,7 @@ public record PassCharges() implements BookingListener {
                 && booking.details().passId() != null) {
             Resource resource = locks.resource(booking.resourceId());
             if (isEndedByStudio(changed, resource, locks)) {
-                new PassExtension(locks.tx()).keepUsable(booking, resource);
+                new PassExtension(locks.tx(), locks.lifecycle().now()).keepUsable(booking, resource);
             }
         }
     }

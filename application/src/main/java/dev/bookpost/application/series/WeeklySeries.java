@@ -43,7 +43,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Books the same local time every week. Each date is an ordinary booking; the member gets one summary.
+ * Books the same local time every week, up to the resource's last day. Each date is an ordinary booking; the member gets one summary.
  *
  * <p>Approving or rejecting any date decides all of them, except for a date that was rescheduled on its own or is
  * closed.
@@ -109,7 +109,8 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         List<Booking> booked = new ArrayList<>();
         List<Conflict> conflicts = new ArrayList<>();
         List<Booking> upcoming = new ArrayList<>(locks.tx().bookings().findAhead(member.id(), clock.instant()));
-        for (int week = 0; week < weeks; week++) {
+        int dates = rules.hours().days().weeksFrom(firstStart.toLocalDate(), weeks);
+for (int week = 0; week < dates; week++) {
             ZonedDateTime start = firstStart.plusWeeks(week);
             Slot slot = rules.repeatAt(start.toInstant(), first.slot());
             SeatRequest request = new SeatRequest(first.actor(), member.id(), first.resourceId(), slot, first.window());

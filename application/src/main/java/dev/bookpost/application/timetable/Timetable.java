@@ -4,7 +4,6 @@ import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.Reminders;
-import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.internal.OffSchedule;
 import dev.bookpost.domain.Faults;
@@ -24,6 +23,7 @@ import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
@@ -80,17 +80,16 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                     .toList();
             List<WaitlistEntry> waiting =
                     StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, week.start(), week.end()));
-            return tx.bookings().occupancies(classes, week).stream()
-                    .flatMap(occupancy -> lessons(tx, occupancy, week, waiting))
-                    .sorted(Comparator.comparing(lesson -> lesson.slot().start()))
-                    .toList();
+            return new BegunLessons(tx, clock.instant()).correct(tx.bookings().occupancies(classes, week).stream()
+ .flatMap(occupancy -> lessons(occupancy, week, waiting)) .sorted(Comparator.comparing(lesson -> lesson.slot().start())) .toList());
         });
     }
 
-    private Stream<Lesson> lessons(Transaction tx, Occupancy occupancy, Slot week, List<WaitlistEntry> entries) {
+    private Stream<Lesson> lessons(Occupancy occupancy, Slot week, List<WaitlistEntry> entries) {
         Resource resource = occupancy.resource();
         TimeRules rules = resource.rules();
-        Overlaps booked = new Overlaps(
+TimeRules weekly = rules.withOnlyClosures(List.of()).withDays(DayRange.UNLIMITED);
+Overlaps booked = new Overlaps(
                 occupancy.taken().stream().map(Occupancy.Taken::during).toList());
         List<Slot> waiting = entries.stream()
                 .filter(entry -> entry.resourceId().equals(resource.id()))
@@ -98,27 +97,17 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                 .toList();
         return LocalDate.ofInstant(week.start(), rules.zone())
                 .datesUntil(LocalDate.ofInstant(week.end(), rules.zone()).plusDays(1))
-                .flatMap(day -> rules.withOnlyClosures(List.of()).scheduledOn(day).stream())
+                .flatMap(day -> weekly.scheduledOn(day).stream())
                 .filter(slot ->
                         !slot.start().isBefore(week.start()) && slot.start().isBefore(week.end()))
                 .map(slot -> new Lesson(
                         resource,
                         slot,
                         occupancy.shared().teacherAt(resource, slot.start()),
-                        headCount(tx, resource, slot, booked.peak(rules.withBreak(slot))),
+                        booked.peak(rules.withBreak(slot)),
                         Collections.frequency(waiting, slot),
                         rules.objectionTo(slot, clock.instant()).isEmpty() && !occupancy.isBlocked(slot),
                         occupancy.shared().clashes(resource, slot)));
-    }
-
-    /** Only a class that has more bookings than seats needs the query. */
-    private int headCount(Transaction tx, Resource resource, Slot slot, int bookings) {
-        int noShows = bookings > resource.capacity()
-                ? new NoShows(tx, clock.instant())
-                        .vacantBookingIds(resource, slot)
-                        .size()
-                : 0;
-        return NoShows.headCount(bookings, noShows, resource.capacity());
     }
 
     public SharedSchedule sharedSchedule(Slot period) {

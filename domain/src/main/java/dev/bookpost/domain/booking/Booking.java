@@ -1,5 +1,6 @@
 package dev.bookpost.domain.booking;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -45,6 +46,12 @@ public record Booking(
     /** Whether it has started, has not ended and still takes its place. */
     public boolean isRunning(Instant now) {
         return isAhead(now) && !slot.start().isAfter(now);
+    }
+
+    /** Whether staff recorded after its end that it did not take place. Nothing else cancels a booking that has ended. */
+    @Internal
+    public boolean wasCancelledAfterwards() {
+        return state.cancelledBy() == BookingState.Actor.OPERATOR && !state.fixedAt().isBefore(slot.end());
     }
 
     /** Whether it is a request that was not confirmed in time. */

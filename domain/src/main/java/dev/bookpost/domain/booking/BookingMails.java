@@ -84,7 +84,7 @@ public final class BookingMails {
         return new NewMail(
                 kind, booking.id(), booking.id().toString(), member.email(), member.locale(),
                 contents(kind, booking, resource, member, before, confirmation, fromWaitlist), null,
-                kind.equals(FAILED) && dayAfter.isAfter(end) ? dayAfter : end);
+                booking.wasCancelledAfterwards() ? null : kind.equals(FAILED) && dayAfter.isAfter(end) ? dayAfter : end);
     }
 
     /** About a booking that was cancelled while it was still a request. */

@@ -2,6 +2,7 @@ package dev.bookpost.domain.booking;
 
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Localized;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,6 +63,16 @@ public record Resource(
         }
         List<Closure> all = ownRules.withClosures(List.of(closure)).closures();
         return with(ownRules.withOnlyClosures(Closure.withinLimit(all, ownRules.zone(), now)));
+    }
+
+    /** Leaves out the studio's closures too. */
+    @Internal
+    public Resource withoutClosures() {
+        Studio open = new Studio(studio.name(), studio.intro(), studio.address(), studio.phone(), studio.privacyUrl(),
+                studio.zone(), List.of(), studio.brand());
+        return new Resource(
+                id, open, name, section, description, location, capacity, freeCancelHours, approval, holdTime,
+                reminderLead, archived, maxPerMember, ownRules.withOnlyClosures(List.of()), requirements);
     }
 
     private Resource with(TimeRules rules) {

@@ -1,6 +1,8 @@
 package dev.bookpost.domain.booking;
 
 import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.booking.internal.DayRange;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -32,6 +34,9 @@ public record TimeRules(
     public Optional<Code> objectionTo(Slot slot, Instant now) {
         if (slot.start().isBefore(earliest(now))) {
             return Optional.of(Code.TOO_SOON);
+        }
+        if (!isWithinDays(slot.start())) { // before the horizon, because that time will never open
+            return Optional.of(Code.OUTSIDE_HOURS);
         }
         if (slot.start().isAfter(latest(now))) {
             return Optional.of(Code.TOO_FAR_AHEAD);
@@ -66,6 +71,24 @@ public record TimeRules(
         }
         boolean closed = end.isAfter(running.end()) && !isOpen(new Slot(running.end(), end));
         return closed ? Optional.of(Code.OUTSIDE_HOURS) : Optional.empty();
+    }
+
+    /** Whether a session with this start lies between the first and the last day. It may end after the last. */
+    @Internal
+    public boolean isWithinDays(Instant start) {
+        return hours.days().includes(LocalDate.ofInstant(start, zone));
+    }
+
+    /** Whether the last day is over. */
+    @Internal
+    public boolean hasEnded(Instant now) {
+        return hours.days().endsBefore(LocalDate.ofInstant(now, zone));
+    }
+
+    @Internal
+    public TimeRules withDays(DayRange days) {
+        return new TimeRules(
+                zone, hours.withDays(days), closures, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays);
     }
 
     private boolean isOpen(Slot slot) {
@@ -123,9 +146,9 @@ public record TimeRules(
 
     /** The next days on which to look for free times: inside the booking window, and not covered by a closure. */
     public List<LocalDate> daysToSearch(Instant from, int count, Instant now) {
-        LocalDate first = LocalDate.ofInstant(nearestBookable(from, now), zone);
+        LocalDate first = hours.days().startingFrom(LocalDate.ofInstant(nearestBookable(from, now), zone));
         LocalDate last = LocalDate.ofInstant(latest(now), zone);
-        return Stream.iterate(first, day -> !day.isAfter(last), day -> day.plusDays(1))
+        return Stream.iterate(first, day -> !day.isAfter(last) && hours.days().includes(day), day -> day.plusDays(1))
                 .filter(day -> !isClosedThroughout(day.atStartOfDay(), day.plusDays(1).atStartOfDay()))
                 .limit(count)
                 .toList();

@@ -11,7 +11,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.text.Texts;
@@ -44,8 +43,7 @@ public record BookingEmails(BookingFacts facts) {
             String calledOff =
                     policy.resource().rules().isClosed(booking.slot()) ? "booking.CLOSED" : "booking.DROPPED";
             sentences.addAll(
-                    policy.resource().isCalledOff(booking.slot())
-                            ? List.of(texts.get(calledOff))
+                    policy.resource().isCalledOff(booking.slot()) && !ChangePolicy.isAttended(booking) ? List.of(texts.get(calledOff))
                             : remarks.teachers(policy.resource(), List.of(booking.slot())));
             if (booking.details().seriesId() != null) {
                 facts.mark(booking.id(), Mark.EMAILED_SEPARATELY);
@@ -59,7 +57,7 @@ public record BookingEmails(BookingFacts facts) {
             sentences.addAll(remarks.deadline(
                     policy.resource(), List.of(booking), booking.state().fixedAt()));
         }
-        send(email, policy, wordsFor(email, policy.terms(), texts), sentences);
+        send(email, policy, wordsFor(email, policy, texts), sentences);
     }
 
     /**
@@ -85,7 +83,7 @@ public record BookingEmails(BookingFacts facts) {
         }
         sentences.addAll(remarks.cost(List.of(booking), resource, now));
         sentences.addAll(remarks.deadline(resource, List.of(booking), now));
-        send(email, policy, wordsFor(email, policy.terms(), texts), sentences);
+        send(email, policy, wordsFor(email, policy, texts), sentences);
     }
 
     private static String whoMoved(ChangePolicy policy) {
@@ -95,14 +93,16 @@ public record BookingEmails(BookingFacts facts) {
         return policy.booking().details().movedLate() ? "remark.moved.late" : "remark.moved.member";
     }
 
-    /** The studio's own text for these kinds assumes that the member acted, so two cases have a standard one. */
-    private static MailWords wordsFor(NewMail email, BookingTerms terms, Texts texts) {
+    /** Three cases have a standard text, because the studio's own assumes that the member acted, or that the time is still ahead. */
+    private static MailWords wordsFor(NewMail email, ChangePolicy policy, Texts texts) {
         Contents contents = (Contents) email.contents();
         MailWords words = contents.words();
         String hello =
                 contents.memberName() == null ? texts.get("mail.hello.nameless") : texts.get("mail.hello", "{name}");
-        return Stream.of(Mark.CANCELLED_BY_DESK, Mark.OFFER_EXPIRED)
-                .filter(terms::has)
+        if (policy.booking().wasCancelledAfterwards()) {
+            return new MailWords(words.subject(), texts.get("mail.text.afterwards", hello), words.second());
+        }
+        return Stream.of(Mark.CANCELLED_BY_DESK, Mark.OFFER_EXPIRED).filter(policy.terms()::has)
                 .map(mark -> new MailWords(words.subject(), texts.get("mail.text." + mark, hello), words.second()))
                 .findFirst()
                 .orElse(words);

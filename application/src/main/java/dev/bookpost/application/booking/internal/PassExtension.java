@@ -7,6 +7,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -19,10 +20,10 @@ import org.jspecify.annotations.NullMarked;
  * when the member cancelled or moved it after a change by the studio. A revoked pass stays revoked.
  */
 @NullMarked
-public record PassExtension(Transaction tx) {
+public record PassExtension(Transaction tx, Instant now) {
     private static final int MAX_WEEKS = 52;
 
-    /** Extends the booking's pass, if it ends earlier, to the next week in which the same time is not closed. */
+    /** Extends the booking's pass, if it ends earlier, to the next week in which the same time is ahead and not closed. */
     public void keepUsable(Booking booking, Resource resource) {
         for (Pass pass : new BookingFacts(tx).passes(List.of(booking))) {
             LocalDate lastDay = nextChance(booking.slot(), resource.rules());
@@ -42,13 +43,17 @@ public record PassExtension(Transaction tx) {
         }
     }
 
-    private static LocalDate nextChance(Slot missed, TimeRules rules) {
+    private LocalDate nextChance(Slot missed, TimeRules rules) {
         ZonedDateTime start = missed.start().atZone(rules.zone());
         int weeks = 1;
         while (weeks < MAX_WEEKS
-                && rules.isClosed(rules.repeatAt(start.plusWeeks(weeks).toInstant(), missed))) {
+                && !isOpen(rules.repeatAt(start.plusWeeks(weeks).toInstant(), missed), rules)) {
             weeks++;
         }
         return start.plusWeeks(weeks).toLocalDate();
+    }
+
+    private boolean isOpen(Slot slot, TimeRules rules) {
+        return slot.start().isAfter(now) && !rules.isClosed(slot);
     }
 }

@@ -13,6 +13,7 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import java.time.Clock;
@@ -143,13 +144,19 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
         });
     }
 
+    /** A date that the first or last day leaves out has no weekly time to move to. */
     private Map<Slot, Integer> leftBehind(Transaction tx, Resource resource) {
-        return resource.isClass() && !resource.archived() ? OffSchedule.times(tx, resource, clock.instant()) : Map.of();
+        if (!resource.isClass() || resource.archived()) {
+            return Map.of();
+        }
+        Map<Slot, Integer> times = OffSchedule.times(tx, resource, clock.instant());
+        times.keySet().removeIf(slot -> !resource.ownRules().isWithinDays(slot.start()));
+        return times;
     }
 
     /** Reads the times from a week in which no clocks change. */
     private static List<WeeklyTime> weeklyTimes(Resource resource) {
-        TimeRules rules = resource.ownRules().withOnlyClosures(List.of());
+        TimeRules rules = resource.ownRules().withOnlyClosures(List.of()).withDays(DayRange.UNLIMITED);
         LocalDate monday = LocalDate.of(2024, 1, 8);
         return monday.datesUntil(monday.plusWeeks(1))
                 .flatMap(day -> rules.scheduledOn(day).stream())

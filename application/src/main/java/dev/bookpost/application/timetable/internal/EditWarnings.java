@@ -5,6 +5,7 @@ import dev.bookpost.application.waitlist.internal.WaitlistTimes;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Texts;
@@ -34,17 +35,25 @@ public record EditWarnings(Transactions transactions, Clock clock) {
             long waiting = entries.stream()
                     .filter(entry -> times.isCalledOff(after, entry.slot()))
                     .count();
-            long shifted = tx.bookings().countLiveByTime(upcoming).entrySet().stream()
+            Map<Slot, Integer> booked = tx.bookings().countLiveByTime(upcoming);
+            long leftOut = booked.entrySet().stream()
+                    .filter(time -> isLeftOut(before, after, time.getKey().start(), now))
+                    .mapToLong(Map.Entry::getValue)
+                    .sum();
+            long shifted = booked.entrySet().stream()
                     .filter(time -> ChangedDetails.showsOtherTime(before, after, time.getKey()))
                     .mapToLong(Map.Entry::getValue)
                     .sum();
-            return Stream.of(
-                            counted("warning.waitlist", waiting),
+            return Stream.of(counted(after.isClass() ? "warning.days" : "warning.days.stay", leftOut), counted("warning.waitlist", waiting),
                             counted("warning.zone", shifted),
                             ofLocation(before, after))
                     .flatMap(List::stream)
                     .toList();
         });
+    }
+
+    private static boolean isLeftOut(Resource before, Resource after, Instant start, Instant now) {
+        return start.isAfter(now) && before.ownRules().isWithinDays(start) && !after.ownRules().isWithinDays(start);
     }
 
     public List<String> of(Studio after) {

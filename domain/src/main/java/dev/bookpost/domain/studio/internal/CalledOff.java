@@ -30,7 +30,7 @@ public record CalledOff(Cause cause, @Nullable String reason) {
 
     /** Returns nothing for a booking that takes place, was cancelled or has failed. */
     public static Optional<CalledOff> of(Booking booking, Resource resource, Instant now) {
-        if (!booking.state().isLive()) {
+        if (!booking.state().isLive() || !ChangePolicy.isCalledOff(booking, resource, now)) {
             return Optional.empty();
         }
         TimeRules rules = resource.rules();
@@ -38,10 +38,8 @@ public record CalledOff(Cause cause, @Nullable String reason) {
             return Optional.of(new CalledOff(Cause.CLOSED, closureReason(rules, booking.slot())));
         }
         boolean isOpenOffer = booking.details().offered() && booking.state().holdUntil() != null;
-        boolean isDropped =
-                ChangePolicy.isCalledOff(booking, resource, now) && !isOpenOffer && !ChangePolicy.isAttended(booking);
-        return isDropped ? Optional.of(new CalledOff(Cause.DROPPED, null)) : Optional.empty();
-    }
+        return isOpenOffer ? Optional.empty() : Optional.of(new CalledOff(Cause.DROPPED, null));
+}
 
     /** Returns the reason of a closure that prevents this day's bookings of this length. They may run into a later day. */
     public static @Nullable String closureReasonOn(Resource resource, LocalDate day, int minutes) {

@@ -81,8 +81,15 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
                 && resource.isCalledOff(booking.slot(), closedSince);
     }
 
-    /** Whether the booking's time does not take place. Once it has begun, only its excuse shows that it was dropped. */
+    /**
+     * Whether the booking's time does not take place. Once it has begun, only its excuse shows that it was dropped. It took place,
+     * whatever was closed later, if its member was present, or if it has ended and still uses her visit.
+     */
     public static boolean isCalledOff(Booking booking, Resource resource, Instant now) {
+        boolean isCharged = booking.details().passId() != null && !booking.details().waived();
+        if (isAttended(booking) || (isCharged && !booking.slot().end().isAfter(now))) {
+            return false;
+        }
         boolean excused = booking.details().waived() && booking.details().attendance() == null;
         return excused ? resource.isCalledOff(booking.slot()) : resource.isCalledOff(booking.slot(), now);
     }

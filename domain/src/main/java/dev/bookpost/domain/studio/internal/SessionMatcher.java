@@ -28,7 +28,8 @@ public final class SessionMatcher {
     private final Map<LocalDate, Day> days = new HashMap<>();
 
     public SessionMatcher(TimeRules before, TimeRules after) {
-        this.before = before.withOnlyClosures(List.of());
+        // A session that only a new first or last day adds or removes replaces no other.
+        this.before = before.withOnlyClosures(List.of()).withDays(after.hours().days());
         this.after = after.withOnlyClosures(List.of());
     }
 
@@ -37,7 +38,10 @@ public final class SessionMatcher {
      * that day or, without one, of a nearby day that gained one and is not nearer to another loss.
      */
     public List<Instant> successorsOf(Instant start) {
-        LocalDate date = LocalDate.ofInstant(start, after.zone());
+        if (!after.isWithinDays(start)) {
+ return List.of();
+ }
+ LocalDate date = LocalDate.ofInstant(start, after.zone());
         Day day = day(date);
         if (day.dropped().size() == day.added().size() && day.dropped().contains(start)) {
             return List.of(day.added().get(day.dropped().indexOf(start)));

@@ -1,0 +1,58 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.internal.DayRange;
+import dev.bookpost.domain.text.Times;
+import java.time.LocalDate;
+import org.jspecify.annotations.NullMarked;
+
+/** What pages say about a resource's first and last day. */
+@NullMarked
+record ResourceDays(Page page, Resource resource) {
+
+    /** Returns the days in words, such as "2 March to 6 April", or an empty string if there are none. */
+    String text() {
+        DayRange days = resource.ownRules().hours().days();
+        LocalDate first = days.first();
+        LocalDate last = days.last();
+        if (last == null) {
+            return first == null || first.isBefore(page.today()) ? "" : page.text("days.from", format("day.month", first));
+        }
+        if (hasEnded()) {
+            return page.text("days.ended", format("day.month", last));
+        }
+        if (first == null) {
+            return page.text("until", format("day.month", last));
+        }
+        return first.equals(last) ? format("day", last) : page.withYear(times().days(first, last), last);
+    }
+
+    boolean hasEnded() {
+        return resource.ownRules().hasEnded(page.now());
+    }
+
+    /** Returns how many dates a weekly series from this time has. */
+    int weeksFrom(Slot first, int wanted) {
+        return resource.ownRules().hours().days().weeksFrom(LocalDate.ofInstant(first.start(), times().zone()), wanted);
+    }
+
+    /** Says when a series ends, or returns an empty string if there is no last day. */
+    String seriesEnd() {
+        LocalDate last = resource.ownRules().hours().days().last();
+        return last == null ? "" : page.text("series.lastDay", format("day", last));
+    }
+
+    /** A browser empties a date field that holds anything else, and saving again would then remove the day. */
+    static String inputType(Form form, String field) {
+        return "fault.date".equals(form.faults().get(field)) ? "text" : "date";
+    }
+
+    private String format(String pattern, LocalDate day) {
+        return page.withYear(times().format(pattern, day), day);
+    }
+
+    private Times times() {
+        return page.times(resource.ownRules().zone());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.bookpost.application.booking;
+
+import dev.bookpost.application.booking.Bookings.Wish;
+import dev.bookpost.application.booking.internal.NoShows;
+import dev.bookpost.application.booking.internal.RequestKeys;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Attendance;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.booking.Occupancy;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.Register;
+import dev.bookpost.domain.waitlist.internal.Freed;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Corrects a session after it has ended. Only the staff's pages do this. */
+@NullMarked
+record RegisterCorrections(Transactions transactions, BookingLifecycle lifecycle) {
+
+    /**
+     * Adds someone who came, as present and without an email. Repeating the wish's key adds nobody.
+     *
+     * @param singleVisit whether a member who lacks a pass for that date gets one for this booking
+     */
+    Booking addAttendee(Member actor, Wish wish, boolean singleVisit) {
+        Access.toRunDesk(actor);
+        UUID id = RequestKeys.bookingId(actor.id(), wish.requestKey());
+        int request = NewBookings.hashOf(wish, "", null);
+        Slot slot = wish.slot();
+        return lifecycle.requestTime(transactions, wish.resourceId(), slot, wish.memberId(), locks -> {
+            Optional<Booking> earlier = locks.tx().bookings().find(id);
+            if (earlier.isPresent()) {
+                return earlier.filter(same -> same.request() == request).orElseThrow(() -> new Refusal(Code.IDEMPOTENCY_CONFLICT));
+            }
+            Instant now = lifecycle.now();
+            Resource resource = locks.resource(wish.resourceId());
+            Member member = locks.member(wish.memberId());
+            List<Booking> others = List.copyOf(locks.tx().bookings().liveAt(resource.id(), slot).keySet());
+            refuseUnlessOpen(slot, Register.isSession(resource, slot, others));
+            if (!Register.tookPlace(resource, slot, others, now)) {
+                throw Refusal.because(Code.OUTSIDE_HOURS, "fault.register.cancelled");
+            }
+            Booking booking = new Booking(id, resource.id(), unitFor(locks, resource, slot, id), member.id(), "", slot,
+                    BookingState.confirmed(now), request, 0, now, BookingDetails.NONE.withAttendance(Attendance.PRESENT));
+            if (singleVisit) {
+                NewBookings.issueVisitIfNeeded(lifecycle, locks.tx(), member, resource, slot);
+            }
+            return lifecycle.apply(locks, new BookingEvent.Created(booking, false));
+        });
+    }
+
+    private int unitFor(BookingLocks locks, Resource resource, Slot slot, UUID id) {
+        Occupancy occupancy = locks.facts().occupancy(resource, slot);
+        OptionalInt unit = lifecycle.findUnit(locks, occupancy, slot, id);
+        return (unit.isPresent() ? unit : new NoShows(locks.tx(), lifecycle.now()).findUnit(resource, slot, id))
+                .orElseThrow(() -> Refusal.because(Code.SLOT_TAKEN, occupancy.isBlocked(slot) ? "fault.teacher.busy" : "fault.register.full"));
+    }
+
+    /** Closes a session that did not take place, and cancels or excuses its bookings. Returns how many were cancelled. */
+    int cancelSession(Member actor, UUID resourceId, Slot slot, @Nullable String typedReason) {
+        Access.toRunDesk(actor);
+        String reason = Bookings.cleanReason(typedReason);
+        return transactions.call(tx -> {
+            BookingLocks locks = new BookingLocks(tx, lifecycle);
+            locks.lockResources(Stream.of(resourceId));
+            Resource resource = locks.resource(resourceId);
+            List<Booking> found = List.copyOf(tx.bookings().withMembers(new Filter(null, resourceId, null, slot.start(), slot.end())).keySet());
+            refuseUnlessOpen(slot, Register.isSession(resource, slot, found));
+            if (found.stream().anyMatch(booking -> booking.state().isLive() && ChangePolicy.isAttended(booking))) {
+                throw Refusal.because(Code.WRONG_STATE, "fault.register.present");
+            }
+            if (reason == null) {
+                throw new Refusal(Map.of("reason", "fault.missing"));
+            }
+            locks.save(resource.closedDuring(slot, slot.start())); // as of its start, or a full list would drop the new closure
+            lifecycle.lockWithWaiting(locks, found.stream().map(Booking::memberId), Freed.seatsOf(found));
+            return cancel(locks, found.stream().map(locks::lock).toList(), slot, reason);
+        });
+    }
+
+    private int cancel(BookingLocks locks, List<Booking> bookings, Slot slot, String reason) {
+        Map<Boolean, List<Booking>> byLive = bookings.stream().collect(Collectors.groupingBy(booking -> booking.state().isLive()));
+        new ClosureRefunds(lifecycle, slot.start()).excuse(locks, byLive.getOrDefault(false, List.of()));
+        List<Booking> live = byLive.getOrDefault(true, List.of());
+        BookingState cancelled = BookingState.cancelled(BookingState.Actor.OPERATOR, reason, lifecycle.now());
+        // Nobody is a no-show in a class that did not take place.
+        live.forEach(booking -> lifecycle.changeStatus(locks, booking.withDetails(booking.details().withAttendance(null)), cancelled));
+        return live.size();
+    }
+
+    private void refuseUnlessOpen(Slot slot, boolean isSession) {
+        if (!Register.isOpenForCorrections(slot, lifecycle.now())) {
+            throw Refusal.because(Code.WRONG_STATE, "fault.register.closed");
+        }
+        if (!isSession) {
+            throw Refusal.because(Code.OUTSIDE_HOURS, "fault.register.none");
+        }
+    }
+}
