@@ -14,10 +14,12 @@
 !{var moving = choice.moving();}
 !{var gone = resource.archived() || slot.start().isBefore(page.now()) || !resource.ownRules().isWithinDays(slot.start());}
 !{var held = choice.held();}
-!{var title = page.text(lacksPass && page.member().isPresent() ? "book.pass.title" : choice.offersWaitlist() ? "waitlist.full" : moving == null ? "book.title" : "move.title");}
+!{var title = page.text(lacksPass && page.member().isPresent() ? "book.pass.title" : choice.offersWaitlist() ? "waitlist.full" : moving == null ? "book.title" : choice.isHeldSeat() ? "move.held" : "move.title");}
 @template.layout(page = page, title = title, content = @`
   <div class="stack loose">
     <h1>${title}</h1>
+    @template.becamelate(consent = new ConsentFields(form))
+    @if(choice.isHeldSeat())<p>${page.text("move.held.text")}</p>@endif
     @if(choice.followsRefusedJoin())<p class="panel wait" role="status">${page.text("confirm.notJoined")}</p>@endif
     @if(lacksPass && !gone)
       <div class="panel wait stack tight">
@@ -51,7 +53,7 @@
           @if(moving == null)
             <input type="hidden" name="key" value="${choice.wish().requestKey()}">
             @if(page.member().isEmpty())
-              @template.who(form = form, expectsMember = lacksPass)
+              @template.who(form = form, expectsMember = lacksPass || form.wasSignedOut())
               <p class="small known"><a href="${choice.signInLink()}" target="_blank">${page.text("book.forgot")}</a></p>
             @else
               @template.member(page = page)
@@ -62,7 +64,7 @@
           @elseif(resource.approval() == Approval.MANUAL && !page.runsDesk())
             <p class="panel wait">${page.text("move.approval")}</p>
           @endif
-          @if(lateMove)<p class="panel wait">${page.text("move.late")}</p>@endif
+          @if(moving != null)@template.moveterms(moving = moving, late = lateMove)@endif
           @if(pass.isPresent())<p>${page.text("book.pass.use")} ${page.text("book.pass.balance", pass.get().remaining(), pass.get().visits())}</p>@endif
           @if(choice.offersWaitlist())
             <div class="stack">

@@ -10,23 +10,26 @@
 !{var cancelUntil = policy.freeUntil();}
 !{var late = policy.isLate(page.now());}
 !{var forMember = booked.canBeCancelledForMember();}
+!{var consent = new ConsentFields(booked.form());}
 @template.layout(page = page, title = title, content = @`
   <div class="stack loose">
     <h1>${title}</h1>
     @template.chosen(page = page, resource = booked.resource(), slot = booking.slot())
     @template.problem(form = booked.form())
+    @template.becamelate(consent = consent)
     <p>@if(own && booked.look() == Look.CONFIRMED)${page.text(cancelUntil.isAfter(page.now()) ? "cancel.free" : "cancel.late", booked.times().moment(cancelUntil, page.now()))} @endif${page.text(booked.look().isCalledOff() ? "cancel.closed" : "cancel.others")}</p>
     @if(own && late)
       <p class="panel wait">${page.text("cancel.recorded")} @if(booking.details().passId() != null)${page.text("cancel.charged")}@endif</p>
     @endif
     @if(!own)@template.unreachable(page = page, filter = Reach.of(booking), outcome = forMember ? "unreachable.cancel" : "unreachable.listed")@endif
     <form class="stack mid" method="post">
+      <input type="hidden" name="late" value="${consent.lateDates(late)}">
       @if(!own)
         @template.field(id = "reason", label = page.text("group.cancel.reason"), value = booked.form().typed("reason"), autocomplete = "off", fault = booked.form().fault("reason"))
       @endif
       @if(forMember && late)<p>${page.text("cancel.asked")}</p>@endif
       @if(booking.details().seriesId() != null && !booking.isRunning(page.now()))
-        <label class="check"><input type="checkbox" name="following" value="1">${page.text("series.cancel")}</label>
+        <label class="check"><input type="checkbox" name="following" value="1" checked="${booked.form().has("following")}">${page.text("series.cancel")}</label>
       @endif
       <div class="line">
         @if(forMember)<button class="danger" name="memberAsked" value="${late ? "free" : "1"}">${page.text(late ? "cancel.button.excused" : "cancel.button.asked")}</button>@endif

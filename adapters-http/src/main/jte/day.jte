@@ -29,12 +29,12 @@
         <h2>${day.requests().title()}</h2>
         @if(day.requests().hasMore())<p>${page.text("schedule.requests.more")}</p>@endif
         <div class="cards">
-          @for(var request : day.requests().shown())
+          @for(var card : day.requests().shown())
+            !{var request = card.booked();}
             !{var booking = request.booking();}
             <div class="panel wait stack">
               <div><h3><a id="request-${booking.id().toString()}" href="${base}/bookings/${booking.id().toString()}">${page.name(request.member())}</a></h3><p>${times.near(booking.slot().start(), page.now())}<br>${page.text(request.resource().name())}, ${page.length(booking.slot().length().toMinutes())}</p>
-                !{var seriesText = request.seriesText();}
-                @if(!seriesText.isEmpty())<p>${seriesText}</p>@endif
+                @if(!card.description().isEmpty())<p>${card.description()}</p>@endif
                 @if(booking.details().offered())@template.state(booked = request, css = "small")<p>@template.phone(number = request.member().phone(), id = "phone-" + booking.id())</p>@endif
                 <p class="soft small">@if(!booking.note().isEmpty())“${booking.note()}”<br>@endif${request.deadlineText()}</p></div>
               @if(request.canBeApproved())
@@ -47,7 +47,7 @@
     </section>
     <section class="stack">
       <div class="line"><h2>${page.text("schedule")}</h2><span class="soft small end">${page.text("schedule.count", day.agendas().stream().mapToInt(agenda -> agenda.visits().size()).sum())}</span></div>
-      <div id="classes" hx-get="" hx-trigger="every 60s" hx-select="#classes > *" hx-select-oob="#outage,#calls,#requests,#columns:innerHTML">
+      <div id="classes" hx-get="" hx-trigger="every 60s" hx-vals='{"language": "${page.texts().locale().getLanguage()}"}' hx-select="#classes > *" hx-select-oob="#outage,#calls,#requests,#columns:innerHTML">
         @if(!day.classes().isEmpty())
           <ol class="classes">
             @for(var row : day.classes())

@@ -81,7 +81,7 @@
       @if(page.studio().privacyUrl() != null)
         <a href="${page.studio().privacyUrl()}">${page.text("privacy")}</a>
       @endif
-      <span class="end"><a href="${page.inOtherLanguage()}" lang="${page.text("other.language.code")}" hreflang="${page.text("other.language.code")}">${page.text("other.language")}</a></span></div></footer>
+      @template.otherlanguage(page = page, css = "end")</div></footer>
     @endif
   </body>
 </html>

@@ -1,4 +1,5 @@
 @import dev.bookpost.application.outbox.internal.operations.EmailStatus
+@import dev.bookpost.domain.outbox.MailState
 @import dev.bookpost.http.pages.ServiceConsole
 @param MemberPage.View view
 !{var form = view.form();}
@@ -28,7 +29,14 @@
                   <a href="${page.base()}/console/mails/${mail.id().toString()}">${page.name(mail, ".title")}</a>
                   <small>${page.times(page.studio().zone()).near(mail.dueAt(), page.now())}</small>
                 </td>
-                <td>@template.outbox.state(words = ServiceConsole.wordsOf(page), email = new EmailStatus(mail, entry.delivery()))</td>
+                <td>
+                  @if(mail.state() == MailState.DEAD)
+                    <span class="state bad">@template.icon(name = "alert")${page.text("members.mail.failed")}</span>
+                    <small>${page.text("members.mail." + Look.of(mail, page.now()))}</small>
+                  @else
+                    @template.outbox.state(words = ServiceConsole.wordsOf(page), email = new EmailStatus(mail, entry.delivery()))
+                  @endif
+                </td>
               </tr>
             @endfor
           </table>

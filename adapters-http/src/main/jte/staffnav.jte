@@ -1,5 +1,4 @@
 @param Page page
-!{var language = page.text("other.language.code");}
 <nav aria-label="${page.text("nav")}">
   @template.navlink(page = page, path = "/studio/day", label = page.text("nav.day"))
   @template.navlink(page = page, path = "/studio/week", label = page.text("nav.week"))
@@ -25,7 +24,7 @@
     @template.navlink(page = page, path = "/studio/notifications", label = page.text("notifications"))
     <p>${page.member().get().name()}</p>
     @template.navlink(page = page, path = "/account", label = page.text("nav.account"))
-    <a href="${page.inOtherLanguage()}" lang="${language}" hreflang="${language}">${page.text("other.language")}</a>
+    @template.otherlanguage(page = page)
     @template.navlink(page = page, path = "/sign-out", label = page.text("sign-out"))
   </nav>
 </details>

@@ -32,6 +32,8 @@
           <input type="hidden" name="key" value="${choice.form().key()}">
           @template.member(page = page)
           @template.note(form = choice.form())
+        @else
+          @template.moveterms(moving = choice.moving(), late = choice.isLateMove())
         @endif
       </div>
     </form>

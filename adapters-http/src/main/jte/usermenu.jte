@@ -1,9 +1,8 @@
 @param Page page
-!{var language = page.text("other.language.code");}
 <%-- On a phone, members find these two links in the footer and under Account. --%>
 !{var onPhone = page.member().isPresent() && !page.consoleOnly() ? "opt" : null;}
 <div class="user">
-  <a class="${onPhone}" href="${page.inOtherLanguage()}" lang="${language}" hreflang="${language}">${page.text("other.language")}</a>
+  @template.otherlanguage(page = page, css = onPhone == null ? "" : onPhone)
   @if(page.member().isPresent())
     !{var name = page.member().get().name();}
     @if(!page.consoleOnly())

@@ -14,7 +14,7 @@ public record ConsoleOnly(String publicUrl) implements HttpExtension {
     public static final String ATTRIBUTE = "consoleOnly";
 
     private static final Pattern ALLOWED =
-            Pattern.compile("/(console|sign-in|sign-out|assets|webjars|health|metrics|inbox|webhooks"
+            Pattern.compile("/(console|sign-in|sign-out|language|assets|webjars|health|metrics|inbox|webhooks"
                     + "|api/(outbox|suppressions|sessions))(/.*)?");
 
     @Override

@@ -7,6 +7,7 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberRepository.Login;
+import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.token.internal.ApiToken;
 import dev.bookpost.http.LimitedMembers;
 import dev.bookpost.http.pages.Pages.Message;
@@ -14,7 +15,6 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,6 +29,7 @@ public record AccountPages(Pages pages, LimitedMembers limited) {
     public void addTo(RoutesConfig routes) {
         routes.get("/account", ctx -> show(ctx, Form.of(pages.page(ctx), ctx)));
         routes.post("/account", this::change);
+        new LanguageForm(pages).addTo(routes);
     }
 
     /**
@@ -101,8 +102,10 @@ public record AccountPages(Pages pages, LimitedMembers limited) {
             pages.signOut(ctx);
             pages.render(ctx, "message.jte", new Message(pages.page(ctx), page.text("erase.done"), false));
         } else {
-            String chosen = Locale.forLanguageTag(form.typed("locale")).getLanguage();
-            pages.go(ctx, "/account?done=" + part + (part.equals("profile") ? "&language=" + chosen : ""));
+            if (part.equals("profile")) {
+                pages.keepLanguage(ctx, Texts.bestOf(form.typed("locale")));
+            }
+            pages.go(ctx, "/account?done=" + part);
         }
     }
 }

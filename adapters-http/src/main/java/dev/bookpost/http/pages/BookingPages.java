@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.Resources.Offer;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.studio.internal.BookingSummaries;
@@ -45,8 +46,7 @@ public record BookingPages(Pages pages) {
             Booked booked = booked(ctx);
             Booked.change(pages, ctx, booked, "cancel.jte", booked);
         });
-        routes.post("/bookings/{id}/cancel", ctx -> change(ctx, "cancel.jte", (member, id) ->
-                cancel(ctx, member, id)));
+        routes.post("/bookings/{id}/cancel", ctx -> change(ctx, "cancel.jte", "", (form, id) -> cancel(ctx, form, id)));
         routes.post("/bookings", this::leaveWaitlist);
         routes.post("/bookings/{id}", this::acceptOrMark);
         routes.post("/bookings/{id}/resend", this::emailDetails);
@@ -73,6 +73,13 @@ public record BookingPages(Pages pages) {
                     .orElseGet(() -> Look.of(booking, form.page().now(), unproved && !summariesOf(pages).isVouchedFor(booking)));
             return new Booked(
                     form, booking, visit.resource(), visit.member(), unproved, look, mails, summariesOf(pages));
+        }
+
+        /** For a request that staff can answer, which needs no query to tell its look. */
+        static Booked ofRequest(Pages pages, Form form, Visit visit) {
+            return new Booked(
+                    form, visit.booking(), visit.resource(), visit.member(), pages.useCases().approvals().waitsForAddress(visit.member()),
+                    Look.of(visit.booking(), form.page().now(), false), List.of(), summariesOf(pages));
         }
 
         /** @return null: this request moves no booking */
@@ -195,6 +202,11 @@ public record BookingPages(Pages pages) {
             return booking.details().describe(page().texts());
         }
 
+        /** Whether a move that the member wants is late. Staff have no deadline for their own bookings. */
+        boolean isLateToMove() {
+            return !(isOwn() && page().runsDesk()) && isLate();
+        }
+
         /** Staff skip the confirmation page, which only has warnings for members. */
         boolean movesDirectly() {
             return page().runsDesk();
@@ -289,37 +301,29 @@ public record BookingPages(Pages pages) {
                 pages.settings().publicUrl() + "/bookings/" + booking.id()).text());
     }
 
-    private void cancel(Context ctx, Member actor, UUID id) {
+    private void cancel(Context ctx, Form form, UUID id) {
+        Member actor = pages.member(form.page());
+        ChangeConsent consent = new ConsentFields(form).read();
         String reason = ctx.formParam("reason");
-        boolean memberAsked = ctx.formParam("memberAsked") != null;
-        boolean following = ctx.formParam("following") != null;
-        if ("free".equals(ctx.formParam("memberAsked"))) {
-            if (following) {
-                pages.useCases().series().cancelFromExcused(actor, id, reason);
-            } else {
-                pages.useCases().bookings().cancelForMemberExcused(actor, id, reason);
-            }
-        } else if (following) {
-            pages.useCases().series().cancelFrom(actor, id, reason, memberAsked);
-        } else if (memberAsked) {
-            pages.useCases().bookings().cancelForMember(actor, id, reason, null);
+        if (ctx.formParam("following") != null) {
+            pages.useCases().series().cancelFromWith(consent, actor, id, reason);
         } else {
-            pages.useCases().bookings().cancel(actor, id, reason);
+            pages.useCases().bookings().cancelWith(consent, actor, id, reason);
         }
     }
 
     private void leaveWaitlist(Context ctx) {
         Form form = Form.of(pages.page(ctx), ctx);
         pages.useCases().waitlists().leave(pages.member(form.page()), form.id("entry"));
-        pages.go(ctx, "/bookings");
+        pages.go(ctx, "/bookings?done=left");
     }
 
     private void acceptOrMark(Context ctx) {
-        change(ctx, "booking.jte", (actor, id) -> {
+        change(ctx, "booking.jte", "", (form, id) -> {
             if (ctx.formParam("accept") != null) {
-                pages.useCases().waitlists().accept(actor, id);
+                pages.useCases().waitlists().accept(pages.member(form.page()), id);
             } else {
-                ClassListPage.recordAttendance(pages, Form.of(pages.page(ctx), ctx), id);
+                ClassListPage.recordAttendance(pages, form, id);
             }
         });
     }
@@ -339,8 +343,10 @@ public record BookingPages(Pages pages) {
 
     private void decide(Context ctx) {
         Integer seen = ctx.formParamAsClass("revision", Integer.class).getOrNull();
-        change(ctx, "booking.jte", (operator, id) -> {
-            if (ctx.formParam("approve") != null) {
+        boolean approves = ctx.formParam("approve") != null;
+        change(ctx, "booking.jte", approves ? "&done=approved" : "&done=rejected", (form, id) -> {
+            Member operator = pages.member(form.page());
+            if (approves) {
                 pages.useCases().approvals().approve(operator, id, seen);
             } else {
                 pages.useCases().approvals().reject(operator, id, seen, ctx.formParam("reason"));
@@ -352,13 +358,14 @@ public record BookingPages(Pages pages) {
      * Leads back to the studio's day, if that is where the button was.
      *
      * @param template gives the form back
+     * @param done the part of the query that has Day say what happened, which a booking's own page shows anyway
      */
-    private void change(Context ctx, String template, BiConsumer<Member, UUID> change) {
+    private void change(Context ctx, String template, String done, BiConsumer<Form, UUID> change) {
         Form form = Form.of(pages.page(ctx), ctx);
         LocalDate day = ctx.queryParamAsClass("day", LocalDate.class).getOrNull();
         try {
-            change.accept(pages.member(form.page()), ResourcePages.id(ctx));
-            pages.go(ctx, day == null ? "/bookings/" + ctx.pathParam("id") : "/studio/day?day=" + day);
+            change.accept(form, ResourcePages.id(ctx));
+            pages.go(ctx, day == null ? "/bookings/" + ctx.pathParam("id") : "/studio/day?day=" + day + done);
         } catch (Refusal refusal) {
             Booked booked = booked(ctx, form.refused(ctx, refusal));
             pages.render(ctx, booked.canBeChanged() ? template : "booking.jte", booked);

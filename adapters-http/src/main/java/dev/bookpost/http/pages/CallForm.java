@@ -16,8 +16,14 @@ record CallForm(Pages pages) {
     private static final Pattern STAFF_PAGE = Pattern.compile("/(studio|bookings)/[\\w/?&=:.+-]*");
 
     void addTo(RoutesConfig routes) {
+        routes.get("/studio/calls", ctx -> pages.go(ctx, "/studio/day"));
         routes.post("/studio/calls", ctx -> {
             Form form = Form.of(pages.page(ctx), ctx);
+            String back = STAFF_PAGE.matcher(form.typed("back")).matches() ? form.typed("back") : "/studio/day";
+            if (form.page().member().isEmpty()) {
+                pages.askToSignIn(ctx, back);
+                return;
+            }
             Member actor = pages.member(form.page());
             Access.toRunDesk(actor);
             UUID memberId = form.id("member");
@@ -32,7 +38,8 @@ record CallForm(Pages pages) {
             } else {
                 pages.factory().calls().close(actor, memberId, entries);
             }
-            pages.go(ctx, STAFF_PAGE.matcher(form.typed("back")).matches() ? form.typed("back") : "/studio/day");
+            pages.go(
+                    ctx, back + (back.contains("?") ? "&" : "?") + (form.has("resend") ? "done=emailed" : "done=told"));
         });
     }
 }

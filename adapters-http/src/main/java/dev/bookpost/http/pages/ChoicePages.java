@@ -6,6 +6,7 @@ import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -17,6 +18,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.validation.Validator;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -31,10 +33,15 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
     /**
      * @param moving the booking that gets this time; null: a new one is made
      * @param held what the member has at this time already
+     * @param seatHolder the visitor's booking at the class's old time, if this session holds a seat for it
      */
     record Choice(
             Form form, Resource resource, Wish wish, Booked moving, Optional<Booking> held, boolean full,
-            BookingSummaries summaries, boolean followsRefusedJoin) {
+            BookingSummaries summaries, boolean followsRefusedJoin, Optional<Booking> seatHolder) {
+
+        boolean isHeldSeat() {
+            return moving != null && seatHolder.isPresent() && moving.isOwn();
+        }
 
         boolean needsPass() {
             return moving == null && resource.requirements().pass();
@@ -58,11 +65,12 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
 
         boolean offersWaitlist() {
             boolean wasTaken = form.refusal() != null && form.refusal().code() == Code.SLOT_TAKEN;
-            return (full || wasTaken) && moving == null && held.isEmpty();
+            boolean isBlocked = wasTaken && form.refusal().detail().equals("fault.teacher.busy");
+            return (full || wasTaken) && !isBlocked && moving == null && held.isEmpty();
         }
 
         boolean isLateMove() {
-            return moving != null && moving.isLate() && !form.page().runsDesk();
+            return moving != null && moving.isLateToMove();
         }
 
         /** A password reset that starts there comes back to this time. */
@@ -77,7 +85,16 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
 
     private void ask(Context ctx) {
         Choice choice = choice(ctx, Form.of(pages.page(ctx), ctx));
-        Booked.change(pages, ctx, choice.moving(), "book.jte", choice);
+        if (!leadsToHeldSeat(ctx, choice)) {
+            Booked.change(pages, ctx, choice.moving(), "book.jte", choice);
+        }
+    }
+
+    /** Someone whose seat is held here is asked to move her booking, in place of making a second one. */
+    private boolean leadsToHeldSeat(Context ctx, Choice choice) {
+        Optional<Booking> holder = choice.seatHolder().filter(booking -> choice.moving() == null);
+        holder.ifPresent(booking -> pages.go(ctx, Destination.move(booking, choice.wish().slot())));
+        return holder.isPresent();
     }
 
     private Choice choice(Context ctx, Form form) {
@@ -94,9 +111,14 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                         : pages.useCases().bookings().atSameTime(member, moving.booking(), wish.slot()));
         boolean willBeShown = form.fields().isEmpty() || form.refusal() != null;
         Slot needed = resource.rules().withBreak(wish.slot());
-        boolean full = willBeShown && !pages.useCases().resources().occupancy(resource.id(), needed).fits(wish.slot());
+        Occupancy occupancy = willBeShown || moving == null && resource.isClass()
+                ? pages.useCases().resources().occupancy(resource.id(), needed)
+                : new Occupancy(resource, List.of());
+        boolean full = willBeShown && !occupancy.fits(wish.slot());
+        Optional<Booking> seatHolder = form.page().member()
+                .map(member -> pages.factory().ownHeldSeats().in(occupancy, member.id()).get(start));
         boolean followsRefusedJoin = form.fields().isEmpty() && ctx.queryParam(Destination.NOT_JOINED) != null;
-        return new Choice(form, resource, wish, moving, held, full, BookingPages.summariesOf(pages), followsRefusedJoin);
+        return new Choice(form, resource, wish, moving, held, full, BookingPages.summariesOf(pages), followsRefusedJoin, seatHolder);
     }
 
     /** The buttons for other times are part of a form. */
@@ -114,6 +136,9 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
         Member needsWelcome = null;
         try {
             boolean isKnown = form.page().member().isPresent() || ctx.queryParam("move") != null;
+            if (!isKnown && !form.fields().containsKey("email")) { // this form was made for someone who was signed in
+                throw Refusal.because(Code.UNAUTHENTICATED, Form.SIGNED_OUT);
+            }
             boolean needsConfirmation = pages.useCases().approvals().confirmedEmailOnly();
             Arrival arrival = isKnown
                     ? new Arrival(pages.member(form.page()), false)
@@ -122,6 +147,9 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
             needsWelcome = arrival.signedUp() && needsConfirmation ? member : null;
             form = new Form(form.page().with(member), form.fields(), null);
             Choice choice = choice(ctx, form);
+            if (leadsToHeldSeat(ctx, choice)) {
+                return;
+            }
             if (choice.held().isPresent() && form.typed("again").isEmpty()) {
                 pages.render(ctx.status(409), "book.jte", choice);
                 return;
@@ -145,8 +173,8 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
             }
             Supplier<Booking> change = () -> choice.moving() == null
                     ? pages.useCases().bookings().book(member, choice.wish())
-                    : pages.useCases().bookings().reschedule(
-                            member, choice.moving().booking().id(), choice.wish().slot());
+                    : pages.useCases().bookings().rescheduleWith(
+                            new ConsentFields(choice.form()).read(), member, choice.moving().booking().id(), choice.wish().slot());
             boolean usesMailbox = unconfirmed && !pages.factory().request(member).isRepeat(choice.wish().requestKey());
             pages.go(ctx, usesMailbox ? limits.countMail(ctx, mailbox(member), change) : change.get());
         } catch (Refusal refusal) {

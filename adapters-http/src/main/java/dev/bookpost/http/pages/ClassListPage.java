@@ -188,7 +188,8 @@ record ClassListPage(Pages pages) {
         private List<Booking> liveBookings() {
             return rows.stream()
                     .map(row -> row.booked().booking())
-                    .filter(booking -> booking.state().isLive() && booking.slot().equals(span))
+                    .filter(booking ->
+                            booking.state().isLive() && booking.slot().equals(span))
                     .toList();
         }
 
@@ -196,7 +197,12 @@ record ClassListPage(Pages pages) {
         boolean isCancelled() {
             return closure().isPresent()
                     && closedBookings == 0
-                    && (resource == null || !Register.tookPlace(resource, span, liveBookings(), form().page().now()));
+                    && (resource == null
+                            || !Register.tookPlace(
+                                    resource,
+                                    span,
+                                    liveBookings(),
+                                    form().page().now()));
         }
 
         /** Whether the visitor can still add someone who came, or say that the session did not take place. */
@@ -257,9 +263,10 @@ record ClassListPage(Pages pages) {
         }
 
         boolean addsToWaitlist() {
-            return seating.isFull() && !form().has("weekly") && !isOver(); }
+            return seating.isFull() && !form().has("weekly") && !isOver();
+        }
 
- String startValue() {
+        String startValue() {
             return new LocalTimeField("start", form().page().studio().zone()).write(span.start());
         }
     }
@@ -332,7 +339,8 @@ record ClassListPage(Pages pages) {
                 yield here + (cursor == null ? "" : "&cursor=" + Pages.encode(cursor)) + "#booking-" + booking.id();
             }
             case "leave" -> {
-                useCases.waitlists().leave(actor, form.id("entry")); yield here + "&done=left";
+                useCases.waitlists().leave(actor, form.id("entry"));
+                yield here + "&done=left";
             }
             case "substitute" -> {
                 useCases.timetable().substitute(actor, resource.get(), span, form.typed("teacher"));

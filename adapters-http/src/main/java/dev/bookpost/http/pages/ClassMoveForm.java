@@ -27,6 +27,12 @@ record ClassMoveForm(Pages pages) {
         routes.post("/studio/resources/{id}/moves", this::move);
         routes.post("/studio/resources/{id}/details", this::announce);
         routes.post("/studio/details", this::announceAll);
+        // Signing in again leads back to the address of the form.
+        Stream.of("moves", "details")
+                .forEach(form -> routes.get(
+                        "/studio/resources/{id}/" + form,
+                        ctx -> pages.go(ctx, "/studio/resources/" + ResourcePages.id(ctx))));
+        routes.get("/studio/details", ctx -> pages.go(ctx, "/studio/resources"));
     }
 
     private void move(Context ctx) {

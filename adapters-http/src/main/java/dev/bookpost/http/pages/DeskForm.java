@@ -7,6 +7,7 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -35,11 +36,13 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
         if (form.has("weekly")) {
             return SeriesPage.path(resourceId, slot) + "&member=" + member().id();
         }
+        Member member = member();
+        refuseIfSeatIsHeld(member, resourceId, slot);
         if (form.has("waitlist")) {
-            useCases.waitlists().join(operator, member().id(), resourceId, slot, "");
+            useCases.waitlists().join(operator, member.id(), resourceId, slot, "");
             return ClassListPage.path(resourceId, slot) + "&done=waiting";
         }
-        Booking booking = book(resourceId, slot);
+        Booking booking = book(member, resourceId, slot);
         if (!booking.state().isLive()) { // an old form was sent again after its booking was cancelled
             throw new Refusal(Code.IDEMPOTENCY_CONFLICT);
         }
@@ -48,7 +51,9 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
 
     /** Whether the form adds someone to a session that has ended. */
     boolean isCorrection(Slot session) {
-        return !form.has("weekly") && !form.has("waitlist") && !session.end().isAfter(form.page().now());
+        return !form.has("weekly")
+                && !form.has("waitlist")
+                && !session.end().isAfter(form.page().now());
     }
 
     /** Adds someone who came. */
@@ -57,7 +62,7 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
         if (!Register.isOpenForCorrections(session, form.page().now())) { // before a walk-in gets an account
             throw Refusal.because(Code.WRONG_STATE, "fault.register.closed");
         }
-        useCases.bookings().addAttendee(operator, wish(resourceId, session), includesSingleVisit());
+        useCases.bookings().addAttendee(operator, wish(member(), resourceId, session), includesSingleVisit());
     }
 
     /** Whether the form names a chosen member, a new walk-in, or exactly one member in full. */
@@ -91,8 +96,18 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
         return chosen().or(() -> found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty());
     }
 
-    private Booking book(UUID resourceId, Slot slot) {
-        Wish request = wish(resourceId, slot);
+    private void refuseIfSeatIsHeld(Member member, UUID resourceId, Slot slot) {
+        if (form.has("again")) {
+            return;
+        }
+        Occupancy occupancy = useCases.resources().occupancy(resourceId, slot);
+        if (useCases.factory().ownHeldSeats().in(occupancy, member.id()).containsKey(slot.start())) {
+            throw new Refusal(Code.WRONG_STATE, Map.of("again", "book.held.seat"), List.of());
+        }
+    }
+
+    private Booking book(Member member, UUID resourceId, Slot slot) {
+        Wish request = wish(member, resourceId, slot);
         return includesSingleVisit()
                 ? useCases.bookings().bookWithSingleVisit(operator, request)
                 : useCases.bookings().book(operator, request, BookingWindow.OVERRIDDEN);
@@ -102,15 +117,15 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
         return form.has("singleVisit") || form.has("walkIn");
     }
 
-    private Wish wish(UUID resourceId, Slot slot) {
+    private Wish wish(Member member, UUID resourceId, Slot slot) {
         boolean sendConfirmation = !form.typed("confirm").isEmpty();
-        Wish request = new Wish(resourceId, member().id(), slot, "", form.key(), sendConfirmation);
+        Wish request = new Wish(resourceId, member.id(), slot, "", form.key(), sendConfirmation);
         if (form.typed("again").isEmpty()
                 && useCases.bookings().atSameTime(operator, request).isPresent()) {
             throw new Refusal(Code.WRONG_STATE, Map.of("again", "book.held.member"), List.of());
         }
         return request;
-}
+    }
 
     /** A name that is not exact is a search, not a mistake. Returns what to do next, or null if there was no search. */
     @Nullable

@@ -1,6 +1,7 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.member.internal.Newcomers;
+import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
@@ -20,6 +21,11 @@ record Destination(Newcomers newcomers) {
     static String choice(UUID resourceId, Slot slot) {
         return "/resources/" + resourceId + "/book?start=" + slot.start() + "&minutes="
                 + slot.length().toMinutes();
+    }
+
+    /** Returns the page on which a booking is moved to a time. */
+    static String move(Booking booking, Slot slot) {
+        return choice(booking.resourceId(), slot) + "&move=" + booking.id();
     }
 
     /** Returns the page for a member who confirmed their address with nothing else in progress. */

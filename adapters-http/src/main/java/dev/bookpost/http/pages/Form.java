@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
  */
 record Form(Page page, Map<String, List<String>> fields, Refusal refusal) {
 
+    static final String SIGNED_OUT = "fault.signedOut";
+
     static Form of(Page page, Context ctx) {
         return new Form(page, ctx.formParamMap(), null);
     }
@@ -105,13 +107,18 @@ record Form(Page page, Map<String, List<String>> fields, Refusal refusal) {
         return refusal == null || !faults().isEmpty() ? null : page.texts().fault(refusal.detail());
     }
 
+    /** Whether this form was sent after its sender's session had ended. */
+    boolean wasSignedOut() {
+        return refusal != null && refusal.detail().equals(SIGNED_OUT);
+    }
+
     boolean waitsForAddress() {
         return refusal != null && refusal.code() == Refusal.Code.EMAIL_UNCONFIRMED;
     }
 
     /** By field. */
     Map<String, String> faults() {
-        return refusal == null ? Map.of() : switch (refusal.code()) {
+        return refusal == null || wasSignedOut() ? Map.of() : switch (refusal.code()) {
             case UNAUTHENTICATED -> isOfNewMember() ? Map.of("email", "refusal.email-taken")
                     : typed("email").isBlank() ? Map.of("email", "fault.email") : Map.of("password", "fault.sign-in");
             case EMAIL_TAKEN -> Map.of("email", page.member().isEmpty() ? "refusal.email-taken" : "fault.email.taken");

@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.member.Members;
+import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberRepository.Proof;
@@ -92,6 +93,7 @@ public record MailLinkPages(Pages pages) {
         Proof proof = members.read(Purpose.valueOf(link.name()), token);
         Destination destination = new Destination(pages.factory().newcomers());
         Optional<String> planned = members.returnPath(token).or(() -> destination.bookingAwaitingConfirmation(proof.member()));
+        boolean isFirstPassword = password != null && members.hasNoPassword(proof.member().email().value());
         Form form = Form.of(pages.page(ctx), ctx);
         Optional<RequestedWaitlist> awaited = new Unconfirmed(form.page(), proof.member()).awaited();
         try {
@@ -109,7 +111,7 @@ public record MailLinkPages(Pages pages) {
         }
         Member member = proof.member().withConfirmed(requireNonNullElse(proof.address(), proof.member().email()));
         boolean usedBefore = link == Link.CONFIRM && proof.member().hasConfirmed(proof.address());
-        boolean isSignedIn = signIn(ctx, member, usedBefore); // first, because the link is used up
+        boolean isSignedIn = signIn(ctx, member, usedBefore, isFirstPassword); // first, because the link is used up
         Optional<String> next = awaited.flatMap(waitlist -> joinIfAccepted(member, waitlist, form))
                 .or(() -> planned)
                 .or(() -> link == Link.CONFIRM ? Optional.of(Destination.start(member)) : Optional.empty());
@@ -140,8 +142,9 @@ public record MailLinkPages(Pages pages) {
      * browser has neither a password nor the member's session.
      *
      * @param usedBefore the link has set no password this time, so the typed one may be a guess
+     * @param isFirstPassword someone else chose the account's language, so it now takes the page's, as a sign-up does
      */
-    private boolean signIn(Context ctx, Member member, boolean usedBefore) {
+    private boolean signIn(Context ctx, Member member, boolean usedBefore, boolean isFirstPassword) {
         Members members = pages.useCases().members();
         if (members.findBySession(pages.session(ctx)).map(Member::id).equals(Optional.of(member.id()))) {
             return true;
@@ -153,7 +156,12 @@ public record MailLinkPages(Pages pages) {
         Members.Session session = usedBefore
                 ? pages.limited().signIn(ctx, member.email().value(), password)
                 : members.signIn(member.email().value(), password, ctx.userAgent());
-        Member signedIn = pages.useCases().accounts().adoptLanguage(session.member(), pages.page(ctx).texts().locale());
+        Member known = pages.useCases().accounts().adoptLanguage(session.member(), pages.page(ctx).texts().locale());
+        Member signedIn = pages.wantedLanguage(ctx)
+                .filter(language -> isFirstPassword && !language.equals(known.locale()))
+                .map(language -> new Profile(null, null, language.toLanguageTag(), null, null))
+                .map(profile -> pages.useCases().accounts().change(known, profile))
+                .orElse(known);
         pages.signIn(ctx, new Members.Session(signedIn, session.token()));
         return true;
     }

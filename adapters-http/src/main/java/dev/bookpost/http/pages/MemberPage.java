@@ -78,7 +78,7 @@ record MemberPage(Pages pages) {
         Member member = useCases.accounts().get(reader, ResourcePages.id(ctx));
         List<Resource> passResources = useCases.resources().all(reader).stream()
                 .filter(resource -> resource.requirements().pass() && !resource.archived())
-.filter(resource -> !resource.ownRules().hasEnded(form.page().now()))
+                .filter(resource -> !resource.ownRules().hasEnded(form.page().now()))
                 .toList();
         return new View(
                 form,

@@ -36,12 +36,13 @@ import java.util.stream.Stream;
  *
  * @param base what stands before every path of ours; may be empty
  * @param path of this page
+ * @param address its path and query, without a language
  * @param consoleOnly there are no booking or account pages to link to
  * @param tour null unless this browser has opened the demo's link
  */
 record Page(
         Studio studio, Optional<Member> member, Texts texts, Instant now, String base, String path,
-        String inOtherLanguage, boolean consoleOnly, UseCases useCases, Tour tour) {
+        String address, boolean consoleOnly, UseCases useCases, Tour tour) {
 
     String text(String key, Object... arguments) {
         return texts.get(key, arguments);
@@ -49,6 +50,12 @@ record Page(
 
     String text(Localized text) {
         return text.in(texts.locale());
+    }
+
+    /** Returns a link to this page in the other language. It changes no account. */
+    String inOtherLanguage() {
+        String query = address.contains("?") ? address.substring(address.indexOf('?')) + "&" : "?";
+        return query + "language=" + text("other.language.code");
     }
 
     Letterhead letterhead() {
@@ -62,7 +69,7 @@ record Page(
     }
 
     Page with(Member signedIn) {
-        return new Page(studio, Optional.of(signedIn), texts, now, base, path, inOtherLanguage, consoleOnly, useCases, tour);
+        return new Page(studio, Optional.of(signedIn), texts, now, base, path, address, consoleOnly, useCases, tour);
     }
 
     /** @param form of its name: a newer program beside this one may send kinds that have none here */
@@ -78,7 +85,7 @@ record Page(
 
     /** For what staff see in place of a member. */
     Page ofStudio() {
-        return new Page(studio, member, texts, now, base, "/studio" + path, inOtherLanguage, consoleOnly, useCases, tour);
+        return new Page(studio, member, texts, now, base, "/studio" + path, address, consoleOnly, useCases, tour);
     }
 
     /** On these pages staff see a menu of their own. */

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.member.Members.Session;
-import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Booking;
@@ -73,7 +72,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
             return;
         }
         if (refusal.code() == Code.UNAUTHENTICATED) {
-            go(ctx, "/sign-in?back=" + encode(pathAndQuery(ctx)));
+            askToSignIn(ctx, pathAndQuery(ctx));
             return;
         }
         boolean isOverloaded = Problem.status(refusal.code()) >= 500 || refusal.code() == Code.TOO_MANY_REQUESTS;
@@ -86,6 +85,11 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
                 ? refusal.detail()
                 : refusal.faults().values().iterator().next();
         render(ctx, "message.jte", new Message(page, page.texts().fault(key), refusal.faults().containsKey("token")));
+    }
+
+    /** The sender of a form is told that it was not saved. She comes back with a GET, so every form's path must answer one. */
+    void askToSignIn(Context ctx, String back) {
+        go(ctx, "/sign-in?back=" + encode(back) + (READING.contains(ctx.method()) ? "" : "&signedOut=1"));
     }
 
     private static String pathAndQuery(Context ctx) {
@@ -134,13 +138,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     }
 
     Page page(Context ctx) {
-        Page page = page(ctx, useCases.resources().studio(), useCases.members().findBySession(session(ctx)));
-        Locale chosen = page.texts().locale();
-        page.member()
-                .filter(member -> ctx.queryParam(LANGUAGE) != null && !member.locale().equals(chosen))
-                .ifPresent(member -> limited.change( // mails speak it, too
-                        ctx, member, new Profile(null, null, chosen.toLanguageTag(), null, null)));
-        return page;
+        return page(ctx, useCases.resources().studio(), useCases.members().findBySession(session(ctx)));
     }
 
     /** @throws Refusal if nobody is signed in */
@@ -150,10 +148,10 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
 
     Page page(Context ctx, Studio studio, Optional<Member> member) {
         Texts texts = new Texts(language(ctx));
-        String query = requireNonNullElse(ctx.queryString(), "").replaceAll("&?language=[^&]*", "");
+        String query = requireNonNullElse(ctx.queryString(), "").replaceAll("(^|&)language=[^&]*", "").replaceFirst("^&", "");
         return new Page(
                 studio, member, texts, useCases.clock().instant(), settings.basePath(), ctx.path(),
-                "?" + (query.isEmpty() ? "" : query + "&") + "language=" + texts.get("other.language.code"),
+                ctx.path() + (query.isEmpty() ? "" : "?" + query),
                 ctx.attribute(ConsoleOnly.ATTRIBUTE) != null, useCases,
                 studio.equals(UNKNOWN) ? null : DemoPages.tourOf(ctx));
     }
@@ -161,7 +159,21 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     void signIn(Context ctx, Session session) {
         Duration lifetime = Duration.between(useCases.clock().instant(), session.token().expiresAt());
         setCookie(ctx, SESSION, session.token().text(), lifetime);
-        setCookie(ctx, LANGUAGE, session.member().locale().getLanguage(), YEAR);
+        keepLanguage(ctx, session.member().locale());
+    }
+
+    /** Sets the language of this browser's pages. */
+    void keepLanguage(Context ctx, Locale locale) {
+        setCookie(ctx, LANGUAGE, locale.getLanguage(), YEAR);
+    }
+
+    /** Returns the page's language, unless that is English only because the browser asks for none that we have. */
+    Optional<Locale> wantedLanguage(Context ctx) {
+        Locale shown = language(ctx);
+        boolean isWanted = ctx.queryParam(LANGUAGE) != null
+                || cookie(ctx, LANGUAGE) != null
+                || requireNonNullElse(ctx.header("Accept-Language"), "").contains(shown.getLanguage());
+        return isWanted ? Optional.of(shown) : Optional.empty();
     }
 
     void signOut(Context ctx) {
@@ -199,7 +211,9 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
         String chosen = ctx.queryParam(LANGUAGE);
         if (chosen != null) {
             Locale locale = Texts.bestOf(chosen);
-            setCookie(ctx, LANGUAGE, locale.getLanguage(), YEAR);
+            if (ctx.header("HX-Request") == null) { // a tab that refreshes itself chooses nothing
+                keepLanguage(ctx, locale);
+            }
             return locale;
         }
         String kept = cookie(ctx, LANGUAGE);

@@ -17,7 +17,9 @@ record ResourceDays(Page page, Resource resource) {
         LocalDate first = days.first();
         LocalDate last = days.last();
         if (last == null) {
-            return first == null || first.isBefore(page.today()) ? "" : page.text("days.from", format("day.month", first));
+            return first == null || first.isBefore(page.today())
+                    ? ""
+                    : page.text("days.from", format("day.month", first));
         }
         if (hasEnded()) {
             return page.text("days.ended", format("day.month", last));

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import dev.bookpost.application.booking.Resources.Offer;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.TimeRules;
@@ -11,6 +12,7 @@ import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** What can be booked, and when. */
@@ -60,11 +63,11 @@ public record ResourcePages(Pages pages) {
      * @param moving the booking that gets a new time; null: a new one is made
      * @param shown the one day that fits on a phone
      * @param direct choosing a time moves the booking without a confirmation page
+     * @param held the starts of the sessions that hold a seat for the visitor
      */
     record Week(
             Page page, Resource resource, Booked moving, int minutes, LocalDate first, LocalDate shown,
-            List<FreeSlot> free,
-            boolean direct) {
+            List<FreeSlot> free, boolean direct, Set<Instant> held) {
 
         /** Address of a week, of which another length or day can be asked for. */
         String link(int length, LocalDate week) {
@@ -72,7 +75,14 @@ public record ResourcePages(Pages pages) {
                     + (direct ? "&direct=1" : "");
         }
 
+        boolean isHeld(FreeSlot time) {
+            return held.contains(time.slot().start());
+        }
+
         String seats(FreeSlot time) {
+            if (isHeld(time)) {
+                return page.text("move.held");
+            }
             return time.places() > 0 ? page.text("seats.left", time.places()) : page.text("full");
         }
 
@@ -125,17 +135,21 @@ public record ResourcePages(Pages pages) {
                         : resource.rules().nearestLength(moving.booking().slot().length()));
         boolean showsFull = resource.capacity() > 1 && moving == null;
         LocalDate end = first.plusDays(7);
+        Occupancy occupancy = pages.useCases().resources().occupancyOn(resource, first, end);
         List<FreeSlot> free = showsFull
-                ? pages.useCases().resources().timesOn(resource, first, end, minutes)
-                : pages.useCases().resources().freeOn(
-                        resource, first, end, minutes, moving == null ? null : moving.booking().id());
+                ? occupancy.timesOn(first, end, minutes, page.now())
+                : occupancy.without(moving == null ? null : moving.booking().id()).freeOn(first, end, minutes, page.now());
+        Set<Instant> held = page.member()
+                .filter(member -> moving == null)
+                .map(member -> pages.factory().ownHeldSeats().in(occupancy, member.id()).keySet())
+                .orElse(Set.of());
         LocalDate firstFree = free.stream()
                 .findFirst()
                 .map(slot -> LocalDate.ofInstant(slot.slot().start(), resource.rules().zone()))
                 .orElse(days.startingFrom(first).isBefore(end) ? days.startingFrom(first) : first);
         Booked.change(pages, ctx, moving, "resource.jte", new Week(
                 page, resource, moving, minutes, first, day == null || !days.includes(day) && day.isBefore(first) ? firstFree : day, free,
-                moving != null && page.runsDesk() && ctx.queryParam("direct") != null));
+                moving != null && page.runsDesk() && ctx.queryParam("direct") != null, held));
     }
 
     /** @param minutes null: nobody asks for a length */

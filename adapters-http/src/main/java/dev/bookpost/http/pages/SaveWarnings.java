@@ -23,7 +23,8 @@ record SaveWarnings(Form form) {
     }
 
     /** A resource that is being added has no id. */
-    void check(Resource present, ResourceForm edited, TypedDays days) { Resource after = resources().preview(present, edited, days);
+    void check(Resource present, ResourceForm edited, TypedDays days) {
+        Resource after = resources().preview(present, edited, days);
         require(
                 present.id() == null
                         ? EditWarnings.ofLocation(present, after)

@@ -21,12 +21,15 @@ import java.util.regex.Pattern;
 public record SignInPages(Pages pages, LimitedMembers limited) {
 
     /** Of this site. Browsers take {@code //evil.example} and {@code /\evil.example} for another one. */
-    private static final Pattern PATH = Pattern.compile("/\\w\\p{Graph}*");
+    static final Pattern PATH = Pattern.compile("/\\w\\p{Graph}*");
 
     private static final int MAX_RETURN_PATH = 2_000;
 
     public void addTo(RoutesConfig routes) {
-        routes.get("/sign-in", ctx -> pages.render(ctx, "signin.jte", Form.of(pages.page(ctx), ctx)));
+        routes.get("/sign-in", ctx -> {
+            Refusal why = ctx.queryParam("signedOut") == null ? null : Refusal.because(Code.UNAUTHENTICATED, Form.SIGNED_OUT);
+            pages.render(ctx, "signin.jte", new Form(pages.page(ctx), Map.of(), why));
+        });
         routes.post("/sign-in", this::signIn);
         routes.get("/sign-out", ctx -> pages.render(ctx, "signout.jte", Form.of(pages.page(ctx), ctx)));
         routes.post("/sign-out", ctx -> {

@@ -4,6 +4,7 @@ import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.Timetable;
 import dev.bookpost.application.timetable.Timetable.Lesson;
+import dev.bookpost.application.timetable.internal.OwnHeldSeats;
 import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
@@ -16,6 +17,7 @@ import io.javalin.http.Context;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -83,19 +85,36 @@ record TimetablePages(Pages pages) {
     }
 
     private List<Entry> forMember(Page page, List<Lesson> lessons) {
-        List<Booking> own = page.member().stream()
+        List<Visit> upcoming = page.member().stream()
                 .flatMap(member -> pages.useCases().bookings().upcoming(member).stream())
-                .map(Visit::booking)
                 .toList();
+        List<OwnHeldSeats.Seat> held = pages.factory().ownHeldSeats().among(upcoming);
         return lessons.stream()
-                .map(lesson -> own.stream()
+                .map(lesson -> upcoming.stream()
+                        .map(Visit::booking)
                         .filter(booking -> !lesson.isCancelled()
                                 && booking.resourceId().equals(lesson.resource().id())
                                 && booking.slot().start().equals(lesson.slot().start()))
                         .findFirst()
                         .map(booking -> ownEntry(page, lesson, booking))
+                        .or(() -> heldEntry(page, lesson, held))
                         .orElseGet(() -> forMember(page, lesson)))
                 .toList();
+    }
+
+    private static Optional<Entry> heldEntry(Page page, Lesson lesson, List<OwnHeldSeats.Seat> held) {
+        Resource resource = lesson.resource();
+        return held.stream()
+                .filter(seat -> seat.booking().resourceId().equals(resource.id())
+                        && seat.start().equals(lesson.slot().start()))
+                .findFirst()
+                .map(seat -> new Entry(
+                        resource,
+                        lesson.slot(),
+                        teacher(page, lesson),
+                        page.text("move.held"),
+                        "own wait",
+                        page.base() + Destination.move(seat.booking(), lesson.slot())));
     }
 
     private static Entry ownEntry(Page page, Lesson lesson, Booking booking) {

@@ -87,6 +87,7 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
             case OFFER_EXPIRED -> BOOKING_TERMS.OFFER_EXPIRED;
             case ADDRESS_VOUCHED -> BOOKING_TERMS.ADDRESS_VOUCHED;
             case RETAKEN -> BOOKING_TERMS.RETAKEN;
+            case VISIT_REUSED -> BOOKING_TERMS.VISIT_REUSED;
             case EMAILED_SEPARATELY -> BOOKING_TERMS.EMAILED_SEPARATELY;
         };
     }
@@ -143,8 +144,11 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
     }
 
     @Override
-    public Optional<Instant> releasedStart(UUID bookingId) {
-        return db.fetchOptional(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID.eq(bookingId))
-                .map(row -> row.getReleasedStart());
+    public Map<UUID, Instant> releasedStarts(Collection<UUID> bookingIds) {
+        return db.select(BOOKING_TERMS.BOOKING_ID, BOOKING_TERMS.RELEASED_START)
+                .from(BOOKING_TERMS)
+                .where(BOOKING_TERMS.BOOKING_ID.eq(DSL.any(bookingIds.toArray(UUID[]::new))))
+                .and(BOOKING_TERMS.RELEASED_START.isNotNull())
+                .fetchMap(BOOKING_TERMS.BOOKING_ID, BOOKING_TERMS.RELEASED_START);
     }
 }

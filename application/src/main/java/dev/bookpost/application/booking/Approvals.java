@@ -179,10 +179,14 @@ public record Approvals(
             if (booking.state().status() == wanted.status()) {
                 return result.of(locks::view, booking);
             }
-            boolean changed = seen != null && seen != booking.revision();
-            if (changed || booking.state().status() != Status.PENDING
-                    || !booking.state().holdUntil().isAfter(clock.instant())) {
-                throw new Refusal(Code.WRONG_STATE);
+            if (booking.isOverdue(clock.instant()) || booking.state().failure() == Failure.HOLD_EXPIRED) {
+                throw Refusal.because(Code.WRONG_STATE, "fault.request.expired");
+            }
+            if (booking.state().status() != Status.PENDING) {
+                throw Refusal.because(Code.WRONG_STATE, "fault.request.ended");
+            }
+            if (seen != null && seen != booking.revision()) {
+                throw Refusal.because(Code.WRONG_STATE, "fault.request.changed");
             }
             if (wanted.isLive() && locks.resource(booking.resourceId()).isCalledOff(booking.slot())) {
                 throw new Refusal(Code.OUTSIDE_HOURS);

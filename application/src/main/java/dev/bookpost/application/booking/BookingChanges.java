@@ -2,6 +2,7 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.Cancellation;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.application.booking.internal.PassExtension;
 import dev.bookpost.application.booking.internal.Projection;
@@ -43,10 +44,9 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             UUID id,
             @Nullable String reason,
             @Nullable Integer seen,
-            boolean memberAsked,
-            boolean excuse,
+            ChangeConsent consent,
             Projection<R> result) {
-        Access.toBook(actor, actor.id());
+        authorize(actor, consent);
         String cleanReason = Bookings.cleanReason(reason);
         Function<Transaction, Booking> find = tx -> Bookings.visible(tx, actor, id);
         return lifecycle()
@@ -57,8 +57,9 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
                         return result.of(locks::view, booking);
                     }
                     refuseUnlessAhead(actor, booking);
-                    Cancellation cancellation = Cancellation.by(
-                            locks.facts(), actor, booking, memberAsked, excuse, cleanReason, clock.instant());
+                    Cancellation cancellation =
+                            Cancellation.by(locks.facts(), actor, booking, consent, cleanReason, clock.instant());
+                    cancellation.checkCost(List.of(booking), locks.resource(booking.resourceId()));
                     Booking prepared = cancellation.prepare(booking, locks.resource(booking.resourceId()));
                     return result.of(locks::view, lifecycle().changeStatus(locks, prepared, cancellation.state()));
                 });
@@ -81,21 +82,27 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
         });
     }
 
-    <R> R reschedule(
-            Member actor,
-            UUID id,
-            Slot slot,
-            BookingWindow window,
-            @Nullable Integer seen,
-            boolean allowOverlap,
-            Projection<R> result) {
-        Access.toBook(actor, actor.id());
+    /**
+     * What a move chooses besides its time.
+     *
+     * @param seen the revision that the booking must still have, or null for any
+     */
+    record MoveOptions(BookingWindow window, @Nullable Integer seen, boolean allowOverlap, ChangeConsent consent) {
+
+        MoveOptions(BookingWindow window, @Nullable Integer seen, boolean allowOverlap) {
+            this(window, seen, allowOverlap, ChangeConsent.of(false));
+        }
+    }
+
+    <R> R reschedule(Member actor, UUID id, Slot slot, MoveOptions options, Projection<R> result) {
+        authorize(actor, options.consent());
+        BookingWindow window = options.window();
         TimeChecks.checkOverride(actor, window);
         BiFunction<BookingLocks, Booking, R> move = (locks, booking) -> {
             Transaction tx = locks.tx();
             Access.refuseIfRevoked(tx, actor);
             Resource resource = TimeChecks.asOffered(locks.resource(booking.resourceId()), actor, window);
-            checkRevision(booking, seen);
+            checkRevision(booking, options.seen());
             refuseUnlessAhead(actor, booking);
             if (booking.slot().equals(slot)) {
                 return result.of(locks::view, booking);
@@ -103,7 +110,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             if (booking.details().offered()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.offer.move");
             }
-            if (!actor.role().runsDesk()) {
+            if (!actor.role().runsDesk() || options.consent().memberAsked()) {
                 ChangePolicy.refuseIfAttended(booking);
             }
             if (booking.isRunning(clock.instant())
@@ -117,27 +124,32 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
                 checks().checkTime(resource, slot, window);
             }
             Member member = locks.member(booking.memberId());
-            if (!allowOverlap) {
+            if (!options.allowOverlap()) {
                 Instant now = clock.instant();
                 new OwnOverlaps(tx, tx.bookings().findAhead(member.id(), now), now).refuse(member, slot, id);
             }
             int unit = checks().unitFor(locks, actor, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
-            BookingEvent event = new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved));
+            BookingEvent event =
+                    new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved, options.consent()));
             return result.of(locks::view, lifecycle().apply(locks, event));
         };
         NarrowChanges changes = new NarrowChanges(transactions, lifecycle());
         return checks().takeTime(slot, () -> changes.move(tx -> Bookings.visible(tx, actor, id), slot, move));
     }
 
-    private Booking recordMover(BookingLocks locks, Member actor, Booking before, Booking moved) {
+    private Booking recordMover(
+            BookingLocks locks, Member actor, Booking before, Booking moved, ChangeConsent consent) {
         BookingFacts facts = locks.facts();
-        if (!actor.id().equals(before.memberId())) {
+        boolean isOwn = actor.id().equals(before.memberId());
+        if (!isOwn && !consent.memberAsked()) {
             facts.mark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
             return moved;
         }
         ChangePolicy policy = facts.policy(before, locks.resource(before.resourceId()));
-        boolean late = !actor.role().runsDesk() && policy.isLate(clock.instant());
+        boolean hasDeadline = !(isOwn && actor.role().runsDesk()) && !consent.excused();
+        boolean late = hasDeadline && policy.isLate(clock.instant());
+        consent.check(late ? 1 : 0);
         if (policy.isChangedByStudio()) {
             new PassExtension(locks.tx(), locks.lifecycle().now()).keepUsable(before, policy.resource());
         }
@@ -150,6 +162,13 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
         facts.unmark(before.id(), BookingTerms.Mark.RETAKEN);
         return moved.withDetails(
                 late ? moved.details().asMovedLate() : moved.details().withoutLateMove());
+    }
+
+    private static void authorize(Member actor, ChangeConsent consent) {
+        Access.toBook(actor, actor.id());
+        if (consent.excused()) {
+            Access.toRunDesk(actor);
+        }
     }
 
     private static void checkRevision(Booking booking, @Nullable Integer seen) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.internal.BookingResult;
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.booking.internal.RequestKeys;
@@ -98,23 +99,27 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     /** @param seen the revision that the booking must still have, or null for any */
     public Booking cancel(Member actor, UUID id, String reason, Integer seen) {
-        return changes().cancel(actor, id, reason, seen, false, false, Projection.BOOKING);
+        return changes().cancel(actor, id, reason, seen, ChangeConsent.of(false), Projection.BOOKING);
     }
 
     /** Cancels because the member asked for it, for example by phone, so the cancellation deadline applies. */
     public Booking cancelForMember(Member actor, UUID id, String reason, Integer seen) {
-        return changes().cancel(actor, id, reason, seen, true, false, Projection.BOOKING);
+        return changes().cancel(actor, id, reason, seen, ChangeConsent.of(true), Projection.BOOKING);
     }
 
     @Internal
     public BookingView cancelAndView(Member actor, UUID id, String reason, Integer seen, boolean memberAsked) {
-        return changes().cancel(actor, id, reason, seen, memberAsked, false, Projection.VIEW);
+        return changes().cancel(actor, id, reason, seen, ChangeConsent.of(memberAsked), Projection.VIEW);
     }
 
     /** Cancels because the member asked for it, and excuses the cancellation if it is late. */
     public Booking cancelForMemberExcused(Member actor, UUID id, String reason) {
-        Access.toRunDesk(actor);
-        return changes().cancel(actor, id, reason, null, true, true, Projection.BOOKING);
+        return cancelWith(ChangeConsent.EXCUSED, actor, id, reason);
+    }
+
+    @Internal
+    public Booking cancelWith(ChangeConsent consent, Member actor, UUID id, String reason) {
+        return changes().cancel(actor, id, reason, null, consent, Projection.BOOKING);
     }
 
     /**
@@ -137,13 +142,20 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
      * @param seen the revision that the booking must still have, or null for any
      */
     public Booking reschedule(Member actor, UUID id, Slot slot, BookingWindow window, Integer seen) {
-        return changes().reschedule(actor, id, slot, window, seen, true, Projection.BOOKING);
+        return changes().reschedule(actor, id, slot, new BookingChanges.MoveOptions(window, seen, true), Projection.BOOKING);
+    }
+
+    /** If staff move it at the member's request, her deadline applies. The other rules remain those for staff. */
+    @Internal
+    public Booking rescheduleWith(ChangeConsent consent, Member actor, UUID id, Slot slot) {
+        BookingChanges.MoveOptions options = new BookingChanges.MoveOptions(BookingWindow.ENFORCED, null, true, consent);
+        return changes().reschedule(actor, id, slot, options, Projection.BOOKING);
     }
 
     @Internal
     public BookingView rescheduleAndView(
             Member actor, UUID id, Slot slot, BookingWindow window, Integer seen, boolean allowOverlap) {
-        return changes().reschedule(actor, id, slot, window, seen, allowOverlap, Projection.VIEW);
+        return changes().reschedule(actor, id, slot, new BookingChanges.MoveOptions(window, seen, allowOverlap), Projection.VIEW);
     }
 
     /** Adds someone who came to a session that has ended. If she lacks a pass, a single visit can be issued with the booking. */

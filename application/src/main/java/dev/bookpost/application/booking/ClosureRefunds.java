@@ -66,7 +66,8 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
         for (Booking booking : bookings) {
             if (ChangePolicy.isExcusedByClosure(
                     booking, locks.resource(booking.resourceId()), closedSince, lifecycle.now())) {
-                new PassExtension(locks.tx(), locks.lifecycle().now()).keepUsable(booking, locks.resource(booking.resourceId()));
+                new PassExtension(locks.tx(), locks.lifecycle().now())
+                        .keepUsable(booking, locks.resource(booking.resourceId()));
                 locks.seats().excuse(booking);
             }
         }

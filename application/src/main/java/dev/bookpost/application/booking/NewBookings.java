@@ -137,7 +137,9 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
         return needsOwner ? List.of(wish.memberId(), callerId) : List.of(wish.memberId());
     }
 
-    static void issueVisitIfNeeded(BookingLifecycle lifecycle, Transaction tx, Member member, Resource resource, Slot slot) { if (lifecycle.objectionTo(tx, member.id(), resource, slot).equals(Optional.of(Code.PASS_REQUIRED))) {
+    static void issueVisitIfNeeded(
+            BookingLifecycle lifecycle, Transaction tx, Member member, Resource resource, Slot slot) {
+        if (lifecycle.objectionTo(tx, member.id(), resource, slot).equals(Optional.of(Code.PASS_REQUIRED))) {
             // Unrestricted, so that it is still usable if the booking is moved or the studio cancels it.
             StudioRepositories.of(tx)
                     .passes()

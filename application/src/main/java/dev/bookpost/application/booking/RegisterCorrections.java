@@ -47,18 +47,30 @@ record RegisterCorrections(Transactions transactions, BookingLifecycle lifecycle
         return lifecycle.requestTime(transactions, wish.resourceId(), slot, wish.memberId(), locks -> {
             Optional<Booking> earlier = locks.tx().bookings().find(id);
             if (earlier.isPresent()) {
-                return earlier.filter(same -> same.request() == request).orElseThrow(() -> new Refusal(Code.IDEMPOTENCY_CONFLICT));
+                return earlier.filter(same -> same.request() == request)
+                        .orElseThrow(() -> new Refusal(Code.IDEMPOTENCY_CONFLICT));
             }
             Instant now = lifecycle.now();
             Resource resource = locks.resource(wish.resourceId());
             Member member = locks.member(wish.memberId());
-            List<Booking> others = List.copyOf(locks.tx().bookings().liveAt(resource.id(), slot).keySet());
+            List<Booking> others = List.copyOf(
+                    locks.tx().bookings().liveAt(resource.id(), slot).keySet());
             refuseUnlessOpen(slot, Register.isSession(resource, slot, others));
             if (!Register.tookPlace(resource, slot, others, now)) {
                 throw Refusal.because(Code.OUTSIDE_HOURS, "fault.register.cancelled");
             }
-            Booking booking = new Booking(id, resource.id(), unitFor(locks, resource, slot, id), member.id(), "", slot,
-                    BookingState.confirmed(now), request, 0, now, BookingDetails.NONE.withAttendance(Attendance.PRESENT));
+            Booking booking = new Booking(
+                    id,
+                    resource.id(),
+                    unitFor(locks, resource, slot, id),
+                    member.id(),
+                    "",
+                    slot,
+                    BookingState.confirmed(now),
+                    request,
+                    0,
+                    now,
+                    BookingDetails.NONE.withAttendance(Attendance.PRESENT));
             if (singleVisit) {
                 NewBookings.issueVisitIfNeeded(lifecycle, locks.tx(), member, resource, slot);
             }
@@ -70,7 +82,8 @@ record RegisterCorrections(Transactions transactions, BookingLifecycle lifecycle
         Occupancy occupancy = locks.facts().occupancy(resource, slot);
         OptionalInt unit = lifecycle.findUnit(locks, occupancy, slot, id);
         return (unit.isPresent() ? unit : new NoShows(locks.tx(), lifecycle.now()).findUnit(resource, slot, id))
-                .orElseThrow(() -> Refusal.because(Code.SLOT_TAKEN, occupancy.isBlocked(slot) ? "fault.teacher.busy" : "fault.register.full"));
+                .orElseThrow(() -> Refusal.because(
+                        Code.SLOT_TAKEN, occupancy.isBlocked(slot) ? "fault.teacher.busy" : "fault.register.full"));
     }
 
     /** Closes a session that did not take place, and cancels or excuses its bookings. Returns how many were cancelled. */
@@ -81,7 +94,9 @@ record RegisterCorrections(Transactions transactions, BookingLifecycle lifecycle
             BookingLocks locks = new BookingLocks(tx, lifecycle);
             locks.lockResources(Stream.of(resourceId));
             Resource resource = locks.resource(resourceId);
-            List<Booking> found = List.copyOf(tx.bookings().withMembers(new Filter(null, resourceId, null, slot.start(), slot.end())).keySet());
+            List<Booking> found = List.copyOf(tx.bookings()
+                    .withMembers(new Filter(null, resourceId, null, slot.start(), slot.end()))
+                    .keySet());
             refuseUnlessOpen(slot, Register.isSession(resource, slot, found));
             if (found.stream().anyMatch(booking -> booking.state().isLive() && ChangePolicy.isAttended(booking))) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.register.present");
@@ -89,19 +104,22 @@ record RegisterCorrections(Transactions transactions, BookingLifecycle lifecycle
             if (reason == null) {
                 throw new Refusal(Map.of("reason", "fault.missing"));
             }
-            locks.save(resource.closedDuring(slot, slot.start())); // as of its start, or a full list would drop the new closure
+            locks.save(resource.closedDuring(
+                    slot, slot.start())); // as of its start, or a full list would drop the new closure
             lifecycle.lockWithWaiting(locks, found.stream().map(Booking::memberId), Freed.seatsOf(found));
             return cancel(locks, found.stream().map(locks::lock).toList(), slot, reason);
         });
     }
 
     private int cancel(BookingLocks locks, List<Booking> bookings, Slot slot, String reason) {
-        Map<Boolean, List<Booking>> byLive = bookings.stream().collect(Collectors.groupingBy(booking -> booking.state().isLive()));
+        Map<Boolean, List<Booking>> byLive = bookings.stream()
+                .collect(Collectors.groupingBy(booking -> booking.state().isLive()));
         new ClosureRefunds(lifecycle, slot.start()).excuse(locks, byLive.getOrDefault(false, List.of()));
         List<Booking> live = byLive.getOrDefault(true, List.of());
         BookingState cancelled = BookingState.cancelled(BookingState.Actor.OPERATOR, reason, lifecycle.now());
         // Nobody is a no-show in a class that did not take place.
-        live.forEach(booking -> lifecycle.changeStatus(locks, booking.withDetails(booking.details().withAttendance(null)), cancelled));
+        live.forEach(booking -> lifecycle.changeStatus(
+                locks, booking.withDetails(booking.details().withAttendance(null)), cancelled));
         return live.size();
     }
 

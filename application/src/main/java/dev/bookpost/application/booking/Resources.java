@@ -157,9 +157,10 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     /** What can be booked, then what is archived. */
     public List<Resource> all(Member reader) {
         Access.toRead(reader);
-        return transactions.call(tx -> Stream.of(false, true)
-                .flatMap(archived -> tx.resources().list(archived, EVERYTHING).items().stream())
-                .toList());
+        List<Resource> all = transactions.call(tx -> tx.resources().all());
+        return Stream.of(false, true)
+                .flatMap(archived -> all.stream().filter(resource -> resource.archived() == archived).limit(EVERYTHING.limit()))
+                .toList();
     }
 
     /** @param bookings how many lie in it, at least in part: they stay until somebody cancels them */
@@ -324,15 +325,20 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
      * @param moving a booking that may move to where it overlaps itself; null: there is none
      */
     public List<FreeSlot> freeOn(Resource resource, LocalDate from, LocalDate to, int minutes, UUID moving) {
-        return transactions.call(tx -> tx.bookings().occupancy(resource, resource.rules().days(from, to)))
+        return occupancyOn(resource, from, to)
                 .without(moving)
                 .freeOn(from, to, minutes, clock.instant());
     }
 
     /** Like {@link #freeOn}, but includes the times that are full. */
     public List<FreeSlot> timesOn(Resource resource, LocalDate from, LocalDate to, int minutes) {
-        return transactions.call(tx -> tx.bookings().occupancy(resource, resource.rules().days(from, to)))
-                .timesOn(from, to, minutes, clock.instant());
+        return occupancyOn(resource, from, to).timesOn(from, to, minutes, clock.instant());
+    }
+
+    /** Returns what is taken on these days, of which the last is not one. */
+    @Internal
+    public Occupancy occupancyOn(Resource resource, LocalDate from, LocalDate to) {
+        return transactions.call(tx -> tx.bookings().occupancy(resource, resource.rules().days(from, to)));
     }
 
     /** Returns the booked times of a resource that overlap a period. */

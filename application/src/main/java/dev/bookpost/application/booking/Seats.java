@@ -224,6 +224,7 @@ public final class Seats {
     /** Returns the visit of a locked late cancellation, without an email, because a booking is taking its seat back. */
     public void retake(Booking cancelled, UUID bookingId) {
         lifecycle.annotate(locks, cancelled, cancelled.details().asWaived());
+        locks.facts().mark(cancelled.id(), BookingTerms.Mark.VISIT_REUSED);
         locks.notes().markRetaken(bookingId);
     }
 }

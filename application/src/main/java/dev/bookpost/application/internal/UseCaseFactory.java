@@ -31,6 +31,8 @@ import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.application.timetable.internal.ClosedBookings;
 import dev.bookpost.application.timetable.internal.EditWarnings;
+import dev.bookpost.application.timetable.internal.OwnHeldSeats;
+import dev.bookpost.application.timetable.internal.PendingRequests;
 import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.application.timetable.internal.TeacherTimes;
 import dev.bookpost.application.token.internal.ApiTokens;
@@ -143,6 +145,14 @@ public final class UseCaseFactory {
 
     public ClassMoves classMoves() {
         return new ClassMoves(transactions, approvals.lifecycle(), clock);
+    }
+
+    public OwnHeldSeats ownHeldSeats() {
+        return new OwnHeldSeats(transactions, clock);
+    }
+
+    public PendingRequests pendingRequests() {
+        return new PendingRequests(transactions, approvals, clock);
     }
 
     public TeacherTimes teacherTimes() {

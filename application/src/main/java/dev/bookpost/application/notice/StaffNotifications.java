@@ -25,7 +25,9 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
             if (booking.details().movedLate() && !moved.before().details().movedLate()) {
                 send(NotificationTopic.LATE_CANCELLATIONS, Notice.STAFF_LATE_MOVE, moved.before(), locks);
             }
-        } else if (booking.state().status() == Status.CONFIRMED && booking.isAhead(locks.lifecycle().now()) && !locks.facts().subscribers(NotificationTopic.BOOKINGS).isEmpty()
+        } else if (booking.state().status() == Status.CONFIRMED
+                && booking.isAhead(locks.lifecycle().now())
+                && !locks.facts().subscribers(NotificationTopic.BOOKINGS).isEmpty()
                 && !continuesSeries(booking, locks)) {
             send(NotificationTopic.BOOKINGS, Notice.STAFF_BOOKING, booking, locks);
         } else if (booking.details().cancelledLate() && !booking.details().waived()) {

@@ -8,6 +8,7 @@ import dev.bookpost.application.booking.Seats.SeatRequest;
 import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Cancellation;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.booking.internal.SeriesEmails;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.series.SeriesConflicts.Conflict;
@@ -110,7 +111,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         List<Conflict> conflicts = new ArrayList<>();
         List<Booking> upcoming = new ArrayList<>(locks.tx().bookings().findAhead(member.id(), clock.instant()));
         int dates = rules.hours().days().weeksFrom(firstStart.toLocalDate(), weeks);
-for (int week = 0; week < dates; week++) {
+        for (int week = 0; week < dates; week++) {
             ZonedDateTime start = firstStart.plusWeeks(week);
             Slot slot = rules.repeatAt(start.toInstant(), first.slot());
             SeatRequest request = new SeatRequest(first.actor(), member.id(), first.resourceId(), slot, first.window());
@@ -133,7 +134,7 @@ for (int week = 0; week < dates; week++) {
      * cancels, or asked staff to.
      */
     public List<Booking> cancelFrom(Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked) {
-        return cancelFrom(actor, bookingId, typedReason, memberAsked, false, (tx, dates) -> List.copyOf(dates));
+        return cancelFromWith(ChangeConsent.of(memberAsked), actor, bookingId, typedReason);
     }
 
     @Internal
@@ -143,23 +144,29 @@ for (int week = 0; week < dates; week++) {
                 actor,
                 bookingId,
                 typedReason,
-                memberAsked,
-                false,
+                ChangeConsent.of(memberAsked),
                 (tx, dates) -> BookingView.read(tx, dates, clock.instant()));
     }
 
     /** Like {@link #cancelFrom} at the member's request, but excuses the dates that are late. */
     public List<Booking> cancelFromExcused(Member actor, UUID bookingId, @Nullable String typedReason) {
-        Access.toRunDesk(actor);
-        return cancelFrom(actor, bookingId, typedReason, true, true, (tx, dates) -> List.copyOf(dates));
+        return cancelFromWith(ChangeConsent.EXCUSED, actor, bookingId, typedReason);
+    }
+
+    @Internal
+    public List<Booking> cancelFromWith(
+            ChangeConsent consent, Member actor, UUID bookingId, @Nullable String typedReason) {
+        if (consent.excused()) {
+            Access.toRunDesk(actor);
+        }
+        return cancelFrom(actor, bookingId, typedReason, consent, (tx, dates) -> List.copyOf(dates));
     }
 
     private <R> R cancelFrom(
             Member actor,
             UUID bookingId,
             @Nullable String typedReason,
-            boolean memberAsked,
-            boolean excused,
+            ChangeConsent consent,
             BiFunction<Transaction, List<Booking>, R> result) {
         Access.toBook(actor, actor.id());
         String reason = Bookings.cleanReason(typedReason);
@@ -169,9 +176,9 @@ for (int week = 0; week < dates; week++) {
                     approvals.lifecycle().lockFor(tx, List.of(found), Freed.seriesOf(tx, found, clock.instant()));
             Access.refuseIfRevoked(tx, actor);
             Resource resource = locks.resource(found.resourceId());
-            Cancellation cancellation =
-                    Cancellation.by(locks.facts(), actor, found, memberAsked, excused, reason, clock.instant());
+            Cancellation cancellation = Cancellation.by(locks.facts(), actor, found, consent, reason, clock.instant());
             List<Booking> dates = datesFrom(locks, locks.lock(found));
+            cancellation.checkCost(dates, resource);
             // Only a date's own email removes its own calendar invitation.
             Set<UUID> separate = locks.facts().emailedSeparately(dates);
             List<Booking> cancelled = new ArrayList<>();

@@ -27,13 +27,20 @@ record BegunLessons(Transaction tx, Instant now) {
     List<Timetable.Lesson> correct(List<Timetable.Lesson> lessons) {
         Map<UUID, List<Slot>> times = lessons.stream()
                 .filter(this::needsBookings)
-                .collect(Collectors.groupingBy(lesson -> lesson.resource().id(), Collectors.mapping(Timetable.Lesson::slot, Collectors.toList())));
+                .collect(Collectors.groupingBy(
+                        lesson -> lesson.resource().id(),
+                        Collectors.mapping(Timetable.Lesson::slot, Collectors.toList())));
         Map<Session, List<Booking>> bookings = times.isEmpty()
                 ? Map.of()
                 : tx.bookings().liveAtAny(times).keySet().stream()
                         .collect(Collectors.groupingBy(booking -> new Session(booking.resourceId(), booking.slot())));
         return lessons.stream()
-                .flatMap(lesson -> correct(lesson, bookings.getOrDefault(new Session(lesson.resource().id(), lesson.slot()), List.of())).stream())
+                .flatMap(lesson ->
+                        correct(
+                                lesson,
+                                bookings.getOrDefault(
+                                        new Session(lesson.resource().id(), lesson.slot()), List.of()))
+                                .stream())
                 .toList();
     }
 
@@ -49,7 +56,9 @@ record BegunLessons(Transaction tx, Instant now) {
         if (!tookPlace && !isWithinDays(lesson)) {
             return Optional.empty();
         }
-        int noShows = (int) bookings.stream().filter(booking -> NoShows.isVacant(booking, now)).count();
+        int noShows = (int) bookings.stream()
+                .filter(booking -> NoShows.isVacant(booking, now))
+                .count();
         return Optional.of(new Timetable.Lesson(
                 tookPlace ? resource.withoutClosures() : resource,
                 lesson.slot(),

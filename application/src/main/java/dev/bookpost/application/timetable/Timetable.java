@@ -80,16 +80,19 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                     .toList();
             List<WaitlistEntry> waiting =
                     StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, week.start(), week.end()));
-            return new BegunLessons(tx, clock.instant()).correct(tx.bookings().occupancies(classes, week).stream()
- .flatMap(occupancy -> lessons(occupancy, week, waiting)) .sorted(Comparator.comparing(lesson -> lesson.slot().start())) .toList());
+            return new BegunLessons(tx, clock.instant())
+                    .correct(tx.bookings().occupancies(classes, week).stream()
+                            .flatMap(occupancy -> lessons(occupancy, week, waiting))
+                            .sorted(Comparator.comparing(lesson -> lesson.slot().start()))
+                            .toList());
         });
     }
 
     private Stream<Lesson> lessons(Occupancy occupancy, Slot week, List<WaitlistEntry> entries) {
         Resource resource = occupancy.resource();
         TimeRules rules = resource.rules();
-TimeRules weekly = rules.withOnlyClosures(List.of()).withDays(DayRange.UNLIMITED);
-Overlaps booked = new Overlaps(
+        TimeRules weekly = rules.withOnlyClosures(List.of()).withDays(DayRange.UNLIMITED);
+        Overlaps booked = new Overlaps(
                 occupancy.taken().stream().map(Occupancy.Taken::during).toList());
         List<Slot> waiting = entries.stream()
                 .filter(entry -> entry.resourceId().equals(resource.id()))

@@ -25,6 +25,7 @@ import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
@@ -124,8 +125,11 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         }
         // If only the teacher or room is taken, there is nothing to wait for.
         boolean blocked = occupancy.fits(slot) && occupancy.isBlocked(slot);
-        if (objection != Code.SLOT_TAKEN || blocked) {
+        if (objection != Code.SLOT_TAKEN) {
             throw new Refusal(objection);
+        }
+        if (blocked) {
+            throw Refusal.because(Code.SLOT_TAKEN, "fault.teacher.busy");
         }
     }
 
@@ -189,9 +193,11 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             }
             Function<UUID, Resource> resources =
                     tx.resources().lookupOf(entries.stream().map(WaitlistEntry::resourceId));
-            Map<UUID, Member> members = StudioRepositories.of(tx)
-                    .directory()
-                    .byId(entries.stream().map(WaitlistEntry::memberId).collect(Collectors.toSet()));
+            Map<UUID, Member> members = reader.id().equals(filter.memberId())
+                    ? Map.of(reader.id(), reader)
+                    : StudioRepositories.of(tx)
+                            .directory()
+                            .byId(entries.stream().map(WaitlistEntry::memberId).collect(Collectors.toSet()));
             return entries.stream()
                     .filter(entry -> members.containsKey(entry.memberId())) // erased since the first query
                     .sorted(Comparator.comparing(entry -> entry.slot().start()))
@@ -200,7 +206,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                     .toList();
         });
     }
-    /** Returns why someone from {@link #list} would be skipped if a seat became free now. */
+    /** Returns why someone from {@link #list} would be skipped if a seat became free now. {@code SLOT_TAKEN} means the teacher or room. */
     public Optional<Code> obstacle(WaitingMember waiting) {
         return Optional.ofNullable(
                 obstacles(List.of(waiting)).get(waiting.entry().id()));
@@ -216,10 +222,22 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         return transactions.call(tx -> {
             Eligibility eligibility = approvals.lifecycle().eligibilityOf(tx, memberIds);
             Map<UUID, Code> obstacles = new HashMap<>();
+            SharedSchedule shared = waiting.stream()
+                            .anyMatch(row -> row.resource().requirements().isShared())
+                    ? tx.bookings()
+                            .sharedSchedule(WaitlistTimes.spanning(waiting.stream()
+                                    .map(row -> row.resource()
+                                            .rules()
+                                            .withBreak(row.entry().slot()))
+                                    .toList()))
+                    : SharedSchedule.EMPTY;
             for (WaitingMember row : waiting) {
                 eligibility
                         .objectionTo(
                                 row.member().id(), row.resource(), row.entry().slot())
+                        .or(() -> Optional.of(Code.SLOT_TAKEN)
+                                .filter(taken -> shared.blocks(
+                                        row.resource(), row.entry().slot())))
                         .ifPresent(code -> obstacles.put(row.entry().id(), code));
             }
             return obstacles;

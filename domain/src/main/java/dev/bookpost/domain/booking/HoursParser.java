@@ -92,13 +92,18 @@ final class HoursParser {
             return isLiteralLikely
                     && later.isClear()
                     && first().getFirst().from().isBefore(start)
-                    && options.stream().skip(1).allMatch(other -> other.getFirst().from().isAfter(start));
+                    && options.stream()
+                            .skip(1)
+                            .allMatch(other -> other.getFirst().from().isAfter(start));
         }
 
         /** Returns the first option that does not start before these spans have ended, or else the first. */
         List<Span> following(List<Span> earlier) {
             return options.stream()
-                    .filter(option -> earlier.isEmpty() || !option.getFirst().from().isBefore(earlier.getLast().to()))
+                    .filter(option -> earlier.isEmpty()
+                            || !option.getFirst()
+                                    .from()
+                                    .isBefore(earlier.getLast().to()))
                     .findFirst()
                     .orElse(first());
         }
@@ -121,7 +126,8 @@ final class HoursParser {
         List<Reading> readings = new ArrayList<>();
         for (String part : hours.split("[,、과와]|and", MAX_SPANS)) {
             // "8-10" is in the morning in "8-10, 17-20", but could be in the evening in "9-13, 8-10".
-            LocalTime earliest = readings.stream().flatMap(reading -> reading.first().stream())
+            LocalTime earliest = readings.stream()
+                    .flatMap(reading -> reading.first().stream())
                     .map(Span::to)
                     .filter(DAWN::isBefore)
                     .max(Comparator.naturalOrder())
@@ -225,7 +231,8 @@ final class HoursParser {
         LocalTime split = span.from().withHour(23);
         List<Span> parts = List.of(new Span(span.from(), split), new Span(split, span.to()));
         if (explicit && parts.getLast().isShort()) {
-            return Reading.clear(parts); }
+            return Reading.clear(parts);
+        }
         if (span.to().isAfter(DAWN)) {
             return Reading.ask(reversed, new Span(span.to(), span.from()));
         }
@@ -251,6 +258,4 @@ final class HoursParser {
         }
         return new TypedTime(LocalTime.parse(hour + ":" + requireNonNullElse(parts.group(2), "00"), CLOCK), notation);
     }
-
-    
 }

@@ -76,7 +76,7 @@ public record TimeRules(
     /** Whether a session with this start lies between the first and the last day. It may end after the last. */
     @Internal
     public boolean isWithinDays(Instant start) {
-        return hours.days().includes(LocalDate.ofInstant(start, zone));
+        return hours.days().includes(start, zone);
     }
 
     /** Whether the last day is over. */

@@ -148,7 +148,7 @@ class BrandPagesTest {
     @Test
     void viewers_read_and_change_nothing_and_members_see_nothing() {
         Browser viewer = browser("VIEWER", Program.newEmail());
-        assertThat(viewer.open(PAGE)).contains("예약 취소: {when}").doesNotContain("<form");
+        assertThat(Browser.withoutLanguageForm(viewer.open(PAGE))).contains("예약 취소: {when}").doesNotContain("<form");
         assertThat(viewer.open("/studio/mails/preview")).contains("Manage booking");
         for (String button : List.of("save", "reset", "test", "look")) {
             assertThat(viewer.send(PAGE, "do=" + button, "subject=a", "colour=#0d5c75")).contains("You don’t have permission");

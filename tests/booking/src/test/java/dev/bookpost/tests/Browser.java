@@ -56,6 +56,11 @@ public final class Browser {
                 .POST(BodyPublishers.ofString(form)));
     }
 
+    /** Leaves out the button that changes the language, which everyone who is signed in has on every page. */
+    public static String withoutLanguageForm(String page) {
+        return page.replaceAll("(?s)<form class=\"language.*?</form>", "");
+    }
+
     /** Of the first field with this name. */
     public static String valueOf(String field, String page) {
         return page.replaceFirst("(?s).*? name=\"" + field + "\" value=\"", "").replaceFirst("(?s)\".*", "");

@@ -240,7 +240,7 @@ class ConsoleTest {
 
     @Test
     void answers_to_a_button_have_an_address_that_leads_back_in_the_chosen_language() {
-        assertThat(operator.send("/console/relay")).contains("href=\"?language=ko\"");
+        assertThat(operator.send("/console/relay")).contains("action=\"/language?back=%2Fconsole%2Frelay\"");
         for (String answer : new String[] {"/console/relay", "/console/check"}) {
             assertThat(operator.open(answer + "?language=ko")).contains("<html lang=\"ko\"");
             assertThat(operator.status()).isEqualTo(200);

@@ -58,7 +58,7 @@ class DayPagesTest {
         assertThat(Browser.losingFocus(browser.open(DAY), "id=\"requests\"")).isEmpty();
 
         assertThat(browser.send(approved + "/decide?day=" + MONDAY, "approve=1")).doesNotContain(approved + "/decide");
-        assertThat(browser.path()).isEqualTo(DAY);
+        assertThat(browser.path()).isEqualTo(DAY + "&done=approved");
         assertThat(browser.send(rejected + "/decide", "reason=" + "<b>".repeat(200)))
                 .contains("Enter at most 500 characters.", "value=\"&lt;b>&lt;b>");
         assertThat(browser.send(rejected + "/decide", "reason=The teacher is ill."))
@@ -143,14 +143,14 @@ class DayPagesTest {
         book(Program.signUp(other), hall, 9);
         String group = "/studio/bookings?resource=%s&from=%s&to=%s".formatted(hall, at(9), at(10));
         assertThat(browser.open(DAY)).contains(group.replace("&", "&amp;"));
-        assertThat(VIEWER.get(group).response().body()).contains("Min-ji").doesNotContain("<form");
+        assertThat(Browser.withoutLanguageForm(VIEWER.get(group).response().body())).contains("Min-ji").doesNotContain("<form");
         VIEWER.sendForm(group, "reason=").expect(403);
         assertThat(browser.open(group)).contains("Cancel 2 bookings");
         assertThat(browser.open(group.replaceFirst("resource=[^&]*&", ""))).contains("All bookings", "Room", "Min-ji");
 
         assertThat(browser.send(group, "reason= ")).contains("This field is required.", "Cancel 2 bookings");
         Eventually.atOnce(2, click -> OPERATOR.sendForm(group, "reason=The+teacher+is+ill.").expect(303));
-        assertThat(browser.open(group)).contains("Cancelled").doesNotContain("<form");
+        assertThat(Browser.withoutLanguageForm(browser.open(group))).contains("Cancelled").doesNotContain("<form");
         for (String address : List.of(email, other)) {
             CaughtMail last = Program.mails(address, 3).getLast();
             assertThat(last.mail().getPlainText()).contains("we had to cancel", "The teacher is ill.");
@@ -203,8 +203,8 @@ class DayPagesTest {
     void viewers_see_the_day_and_change_nothing_and_members_do_not_see_it() {
         String room = add("'approval': 'manual'");
         String request = "/bookings/" + book(member, room, 9);
-        assertThat(VIEWER.get(DAY).expect(200).response().body()).contains(request).doesNotContain("method=\"post\"", "#new");
-        assertThat(VIEWER.get(request).response().body()).contains(email).doesNotContain("<form", "/cancel");
+        assertThat(Browser.withoutLanguageForm(VIEWER.get(DAY).expect(200).response().body())).contains(request).doesNotContain("method=\"post\"", "#new");
+        assertThat(Browser.withoutLanguageForm(VIEWER.get(request).response().body())).contains(email).doesNotContain("<form", "/cancel");
         VIEWER.sendForm(request + "/decide", "approve=1").expect(403);
         VIEWER.sendForm(DAY, "who=" + email + "&start=" + MONDAY + "T10:00&resource=" + room).expect(403);
         member.get(DAY).expect(403);

@@ -197,7 +197,7 @@ class MemberPagesTest {
     @Test
     void the_account_remembers_the_language_that_was_chosen_last() {
         signUpAndBook(time(42), "");
-        assertThat(browser.open("/bookings?language=ko")).contains("내 예약");
+        assertThat(browser.send("/language?back=/bookings", "locale=ko")).contains("내 예약");
         Browser phone = new Browser();
         assertThat(phone.open("/?language=en")).contains("Book a time");
         assertThat(phone.send("/sign-in", "who=known", "email=" + email, "password=long enough")).contains("예약하기");

@@ -66,7 +66,7 @@ class SettingsPagesTest {
                 "from=soon", "reason=Repairs", "holdTime=" + "9".repeat(10_000));
         assertThat(refused)
                 .contains("Not saved yet.", "Fix these 4 fields:", "<a href=\"#hours.fri\">Friday, opening hours</a>")
-                .contains("21:00 to 14:00 ends before it starts. Did you mean 14:00-21:00?")
+                .contains("21:00 to 14:00 ends before it starts. Did you mean 07:00-13:00, 14:00-21:00?")
                 .contains("value=\"07:00-13:00, 21:00-14:00\"", "value=\"many\"", "value=\"95\"")
                 .contains("value=\"soon\"", "value=\"Repairs\"", "value=\"&lt;script>\"").doesNotContain("<script>");
         assertThat(operator.open(path)).isEqualTo(before);
@@ -144,7 +144,7 @@ class SettingsPagesTest {
         Browser viewer = staff("VIEWER");
         Browser member = staff("MEMBER");
         for (String page : List.of(RESOURCES, path)) {
-            assertThat(viewer.open(page)).contains("Practice room", "Closures").doesNotContain("<form", "<button");
+            assertThat(Browser.withoutLanguageForm(viewer.open(page))).contains("Practice room", "Closures").doesNotContain("<form", "<button");
             assertThat(viewer.send(page, "names.en=Mine")).contains("You don’t have permission to do this.");
             assertThat(member.open(page)).contains("You don’t have permission to do this.");
             assertThat(new Browser().open(page)).contains("Welcome");

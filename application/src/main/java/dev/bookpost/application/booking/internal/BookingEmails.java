@@ -35,15 +35,20 @@ public record BookingEmails(BookingFacts facts) {
         Texts texts = new Texts(email.locale());
         Remarks remarks = new Remarks(facts, texts);
         List<String> sentences = new ArrayList<>();
+        List<String> overlaps = moved && policy.terms().has(Mark.MOVED_BY_STUDIO)
+                ? remarks.overlaps(List.of(booking), booking.state().fixedAt())
+                : List.of();
         if (moved) {
             sentences.add(texts.get(whoMoved(policy)));
+            sentences.addAll(overlaps);
         }
         sentences.addAll(remarks.releasedTime(booking, policy.resource()));
         if (booking.state().isLive()) {
             String calledOff =
                     policy.resource().rules().isClosed(booking.slot()) ? "booking.CLOSED" : "booking.DROPPED";
             sentences.addAll(
-                    policy.resource().isCalledOff(booking.slot()) && !ChangePolicy.isAttended(booking) ? List.of(texts.get(calledOff))
+                    policy.resource().isCalledOff(booking.slot()) && !ChangePolicy.isAttended(booking)
+                            ? List.of(texts.get(calledOff))
                             : remarks.teachers(policy.resource(), List.of(booking.slot())));
             if (booking.details().seriesId() != null) {
                 facts.mark(booking.id(), Mark.EMAILED_SEPARATELY);
@@ -57,7 +62,9 @@ public record BookingEmails(BookingFacts facts) {
             sentences.addAll(remarks.deadline(
                     policy.resource(), List.of(booking), booking.state().fixedAt()));
         }
-        send(email, policy, wordsFor(email, policy, texts), sentences);
+        MailWords words = wordsFor(email, policy, texts);
+        // The second paragraph usually says that nothing else has changed.
+        send(email, policy, overlaps.isEmpty() ? words : new MailWords(words.subject(), words.first(), ""), sentences);
     }
 
     /**
@@ -102,7 +109,8 @@ public record BookingEmails(BookingFacts facts) {
         if (policy.booking().wasCancelledAfterwards()) {
             return new MailWords(words.subject(), texts.get("mail.text.afterwards", hello), words.second());
         }
-        return Stream.of(Mark.CANCELLED_BY_DESK, Mark.OFFER_EXPIRED).filter(policy.terms()::has)
+        return Stream.of(Mark.CANCELLED_BY_DESK, Mark.OFFER_EXPIRED)
+                .filter(policy.terms()::has)
                 .map(mark -> new MailWords(words.subject(), texts.get("mail.text." + mark, hello), words.second()))
                 .findFirst()
                 .orElse(words);

@@ -42,6 +42,7 @@ public final class BookingFacts {
 
     private final Transaction tx;
     private final Map<UUID, BookingTerms> terms = new HashMap<>();
+    private final Map<UUID, Optional<Instant>> releasedStarts = new HashMap<>();
     private final Map<Session, String> teachers = new HashMap<>();
     private final Map<NotificationTopic, List<Member>> subscribers = new EnumMap<>(NotificationTopic.class);
 
@@ -55,6 +56,36 @@ public final class BookingFacts {
 
     public BookingTerms terms(UUID bookingId) {
         return terms.computeIfAbsent(bookingId, InternalRepositories.of(tx).terms()::find);
+    }
+
+    /** Reads the terms of several bookings in one query, ahead of {@link #terms}. */
+    public void readTerms(List<Booking> bookings) {
+        Set<UUID> ids = bookings.stream()
+                .map(Booking::id)
+                .filter(id -> !terms.containsKey(id))
+                .collect(Collectors.toSet());
+        if (!ids.isEmpty()) {
+            Map<UUID, BookingTerms> found = InternalRepositories.of(tx).terms().findAll(ids);
+            ids.forEach(id -> terms.put(id, found.getOrDefault(id, BookingTerms.NONE)));
+        }
+    }
+
+    /** Returns the confirmed time that a member gave up by asking to move the booking. */
+    public Optional<Instant> releasedStart(Booking booking) {
+        readReleasedStarts(List.of(booking));
+        return releasedStarts.getOrDefault(booking.id(), Optional.empty());
+    }
+
+    /** Reads {@link #releasedStart} for several bookings in one query. */
+    public void readReleasedStarts(List<Booking> bookings) {
+        List<UUID> ids = bookings.stream()
+                .map(Booking::id)
+                .filter(id -> !releasedStarts.containsKey(id))
+                .toList();
+        if (!ids.isEmpty()) {
+            Map<UUID, Instant> found = InternalRepositories.of(tx).terms().releasedStarts(ids);
+            ids.forEach(id -> releasedStarts.put(id, Optional.ofNullable(found.get(id))));
+        }
     }
 
     /** Notes that a booking is new, so it has no terms to read. */
@@ -145,14 +176,22 @@ public final class BookingFacts {
             return List.of(booking);
         }
         Instant from = Collections.min(List.of(now, booking.slot().start()));
-        List<Booking> pending = tx.bookings().findAhead(booking.memberId(), from).stream()
-                .filter(date -> seriesId.equals(date.details().seriesId())
+        return requestAmong(tx.bookings().findAhead(booking.memberId(), from), booking, resource);
+    }
+
+    /** Like {@link #requestOf}, for a pending booking. The upcoming bookings are in order, and include those of its series. */
+    public List<Booking> requestAmong(List<Booking> upcoming, Booking booking, Resource resource) {
+        UUID seriesId = booking.details().seriesId();
+        List<Booking> pending = upcoming.stream()
+                .filter(date -> seriesId != null
+                        && seriesId.equals(date.details().seriesId())
                         && date.state().status() == Status.PENDING)
                 .filter(date -> !resource.isCalledOff(date.slot()))
                 .toList();
-        Set<UUID> separate = emailedSeparately(pending);
-        List<Booking> together =
-                pending.stream().filter(date -> !separate.contains(date.id())).toList();
+        readTerms(pending);
+        List<Booking> together = pending.stream()
+                .filter(date -> !terms(date.id()).has(Mark.EMAILED_SEPARATELY))
+                .toList();
         return together.stream().anyMatch(date -> date.id().equals(booking.id())) ? together : List.of(booking);
     }
 

@@ -7,6 +7,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -14,23 +15,30 @@ import org.jspecify.annotations.Nullable;
  * Who cancels bookings of one member, and on whose behalf.
  *
  * @param byDesk staff cancel at the member's request
- * @param excused the member is not charged even if it is late
  */
 @NullMarked
-public record Cancellation(BookingFacts facts, BookingState state, boolean byDesk, boolean excused) {
+public record Cancellation(BookingFacts facts, BookingState state, boolean byDesk, ChangeConsent consent) {
 
     /** Staff cancel as the studio unless the member asked them to, or the booking is their own. */
     public static Cancellation by(
             BookingFacts facts,
             Member actor,
             Booking booking,
-            boolean memberAsked,
-            boolean excused,
+            ChangeConsent consent,
             @Nullable String reason,
             Instant now) {
         boolean own = actor.id().equals(booking.memberId());
-        BookingState.Actor by = own || memberAsked ? BookingState.Actor.MEMBER : BookingState.Actor.OPERATOR;
-        return new Cancellation(facts, BookingState.cancelled(by, reason, now), memberAsked && !own, excused);
+        BookingState.Actor by = own || consent.memberAsked() ? BookingState.Actor.MEMBER : BookingState.Actor.OPERATOR;
+        return new Cancellation(facts, BookingState.cancelled(by, reason, now), consent.memberAsked() && !own, consent);
+    }
+
+    /** Refuses if more of these locked bookings would be charged as late than the caller has agreed to. */
+    public void checkCost(List<Booking> bookings, Resource resource) {
+        if (state.cancelledBy() == BookingState.Actor.MEMBER && consent.lateDates() < bookings.size()) {
+            consent.check(bookings.stream()
+                    .filter(booking -> facts.policy(booking, resource).isLate(state.fixedAt()))
+                    .count());
+        }
     }
 
     /** Checks that a locked booking may be cancelled, and returns it with the details to store. */
@@ -41,7 +49,7 @@ public record Cancellation(BookingFacts facts, BookingState state, boolean byDes
         if (byDesk) {
             facts.mark(booking.id(), BookingTerms.Mark.CANCELLED_BY_DESK);
         }
-        return excused && facts.policy(booking, resource).isLate(state.fixedAt())
+        return consent.excused() && facts.policy(booking, resource).isLate(state.fixedAt())
                 ? booking.withDetails(booking.details().asWaived())
                 : booking;
     }

@@ -48,7 +48,8 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
                 resource.isClass(),
                 resource.archived(),
                 rules.zone(),
-                rules.hours().text(), rules.hours().days(),
+                rules.hours().text(),
+                rules.hours().days(),
                 rules.lengths(),
                 rules.everyMinutes());
     }

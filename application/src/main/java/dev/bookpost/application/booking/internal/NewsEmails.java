@@ -86,7 +86,11 @@ public record NewsEmails(LockedBookings locks, Instant now) {
         Texts texts = new Texts(locale);
         List<String> details = topics.contains(Topic.CALLED_OFF)
                 ? explainCalledOff(resource, slots, texts)
-                : describe(resource, slots, new Remarks(facts, texts));
+                : describe(
+                        resource,
+                        slots,
+                        topics.contains(Topic.RESTORED) ? dates : List.of(),
+                        new Remarks(facts, texts));
         Notice notice = BookingEmails.notice(resource, locale, slots, String.join(" ", details), "/bookings", now);
         DetailsNotice contents = new DetailsNotice(
                 notice,
@@ -95,9 +99,13 @@ public record NewsEmails(LockedBookings locks, Instant now) {
         return inOrder(DetailsNotice.KIND, dates.getFirst().id(), resource, member, contents, slots);
     }
 
-    private static List<String> describe(Resource resource, List<Slot> slots, Remarks remarks) {
-        return Stream.concat(
-                        remarks.newLength(resource, slots).stream(), remarks.teachersAndPlace(resource, slots).stream())
+    /** While her bookings were called off, the member may have booked something else in place of those that are restored. */
+    private List<String> describe(Resource resource, List<Slot> slots, List<Booking> restored, Remarks remarks) {
+        return Stream.of(
+                        remarks.overlaps(restored, now),
+                        remarks.newLength(resource, slots),
+                        remarks.teachersAndPlace(resource, slots))
+                .flatMap(List::stream)
                 .toList();
     }
 

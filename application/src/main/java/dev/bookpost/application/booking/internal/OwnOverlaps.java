@@ -76,7 +76,7 @@ public final class OwnOverlaps {
                 });
     }
 
-    private Resource resourceOf(Booking booking) {
+    Resource resourceOf(Booking booking) {
         if (resources == null) {
             resources = tx.resources().lookupOf(bookings.stream().map(Booking::resourceId));
         }

@@ -6,8 +6,8 @@ import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import java.time.Instant;
@@ -64,6 +64,25 @@ public record Remarks(BookingFacts facts, Texts texts) {
         return spans.isEmpty() ? List.of() : List.of(texts.get("remark.length", spans));
     }
 
+    /** Names the member's bookings elsewhere that overlap these, whose time the studio has chosen. They have one member and resource. */
+    public List<String> overlaps(List<Booking> bookings, Instant now) {
+        if (bookings.isEmpty()) {
+            return List.of();
+        }
+        Booking first = bookings.getFirst();
+        OwnOverlaps own = new OwnOverlaps(facts.tx(), facts.tx().bookings().findAhead(first.memberId(), now), now);
+        return bookings.stream()
+                .flatMap(booking -> own.overlapping(first.memberId(), booking.slot()))
+                .filter(other -> !other.resourceId().equals(first.resourceId()))
+                .distinct()
+                .map(other -> {
+                    Resource resource = own.resourceOf(other);
+                    String when = new Times(texts, resource.rules().zone()).dayAndSpan(other.slot());
+                    return texts.get("remark.overlap", resource.name().in(texts.locale()), when);
+                })
+                .toList();
+    }
+
     public static String place(Resource resource, Locale locale) {
         return CalendarEntry.place(
                 resource.place(locale), resource.studio().address().in(locale));
@@ -76,9 +95,8 @@ public record Remarks(BookingFacts facts, Texts texts) {
             return List.of();
         }
         Times times = new Times(texts, resource.rules().zone());
-        return InternalRepositories.of(facts.tx())
-                .terms()
-                .releasedStart(booking.id())
+        return facts
+                .releasedStart(booking)
                 .map(start -> texts.get("remark.released", times.dayAndClock(start)))
                 .stream()
                 .toList();
@@ -106,7 +124,9 @@ public record Remarks(BookingFacts facts, Texts texts) {
                 .filter(pass -> !pass.hasEnded(LocalDate.ofInstant(now, times.zone())))
                 .toList();
         boolean allEnded = passes.isEmpty() && !onPass.isEmpty();
-        addCount(sentences, "remark.returned", allEnded ? 0 : onPass.size() - lost - used);
+        long reused = count(onPass, this::isReused);
+        addCount(sentences, "remark.reused", reused);
+        addCount(sentences, "remark.returned", allEnded ? 0 : onPass.size() - lost - used - reused);
         if (late == 0 && onPass.isEmpty() && bookings.getFirst().state().status() == Status.CANCELLED) {
             sentences.add(texts.get("remark.free"));
         }
@@ -158,6 +178,12 @@ public record Remarks(BookingFacts facts, Texts texts) {
     /** A pass for one visit is how a site or the desk sells a single booking, and its buyer may not know that she has a pass. */
     private static boolean isUsedSingleVisit(Pass pass) {
         return pass.visits() == 1 && pass.remaining() == 0;
+    }
+
+    private boolean isReused(Booking booking) {
+        return booking.details().cancelledLate()
+                && booking.details().waived()
+                && facts.terms(booking.id()).has(BookingTerms.Mark.VISIT_REUSED);
     }
 
     private static boolean isCharged(Booking booking) {

@@ -130,7 +130,7 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
     private Optional<Slot> target(Slot old) {
         TimeRules rules = resource.rules();
         return decision.target(old.start())
-.filter(slot -> rules.isWithinDays(old.start()))
+                .filter(slot -> rules.isWithinDays(old.start()))
                 .filter(slot -> slot.start().isAfter(now) && rules.isScheduled(slot) && !rules.isClosed(slot));
     }
 

@@ -120,6 +120,7 @@ final class ClassMoveEmail {
                 .toList();
         Times times = new Times(texts, resource.rules().zone());
         List<String> sentences = describe(times);
+        sentences.addAll(new Remarks(facts, texts).overlaps(bookings, now));
         sentences.addAll(new Remarks(facts, texts).teachersAndPlace(resource, slots));
         String detail = String.join(" ", sentences);
         if (!stayed.isEmpty()) {

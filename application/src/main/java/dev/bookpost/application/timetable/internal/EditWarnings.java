@@ -44,7 +44,9 @@ public record EditWarnings(Transactions transactions, Clock clock) {
                     .filter(time -> ChangedDetails.showsOtherTime(before, after, time.getKey()))
                     .mapToLong(Map.Entry::getValue)
                     .sum();
-            return Stream.of(counted(after.isClass() ? "warning.days" : "warning.days.stay", leftOut), counted("warning.waitlist", waiting),
+            return Stream.of(
+                            counted(after.isClass() ? "warning.days" : "warning.days.stay", leftOut),
+                            counted("warning.waitlist", waiting),
                             counted("warning.zone", shifted),
                             ofLocation(before, after))
                     .flatMap(List::stream)
@@ -53,7 +55,9 @@ public record EditWarnings(Transactions transactions, Clock clock) {
     }
 
     private static boolean isLeftOut(Resource before, Resource after, Instant start, Instant now) {
-        return start.isAfter(now) && before.ownRules().isWithinDays(start) && !after.ownRules().isWithinDays(start);
+        return start.isAfter(now)
+                && before.ownRules().isWithinDays(start)
+                && !after.ownRules().isWithinDays(start);
     }
 
     public List<String> of(Studio after) {

@@ -48,7 +48,7 @@ record MoveDecision(
     boolean couldMoveAny(Set<Slot> oldTimes) {
         return oldTimes.stream()
                 .flatMap(old -> target(old.start()).stream())
-.filter(slot -> resource.ownRules().isWithinDays(slot.start()))
+                .filter(slot -> resource.ownRules().isWithinDays(slot.start()))
                 .anyMatch(slot -> slot.start().isAfter(now)
                         && (!resource.rules().isClosed(slot)
                                 || guessed.stream()

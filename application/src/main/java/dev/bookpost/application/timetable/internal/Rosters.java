@@ -101,7 +101,7 @@ public record Rosters(Transactions transactions, Clock clock) {
                         .size();
     }
 
-    private static List<Visit> toVisits(Transaction tx, List<Booking> bookings) {
+    static List<Visit> toVisits(Transaction tx, List<Booking> bookings) {
         Function<UUID, Resource> resources =
                 tx.resources().lookupOf(bookings.stream().map(Booking::resourceId));
         Map<UUID, Member> members =

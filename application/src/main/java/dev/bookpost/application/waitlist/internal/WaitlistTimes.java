@@ -41,7 +41,9 @@ public final class WaitlistTimes {
 
     /** After a class's time has changed, its waitlist stays as long as there are bookings that it could move with. */
     private boolean awaitsMove(Resource resource, Slot slot) {
-        if (!resource.isClass() || resource.rules().isClosed(slot) || !resource.ownRules().isWithinDays(slot.start())) {
+        if (!resource.isClass()
+                || resource.rules().isClosed(slot)
+                || !resource.ownRules().isWithinDays(slot.start())) {
             return false;
         }
         if (booked == null) {

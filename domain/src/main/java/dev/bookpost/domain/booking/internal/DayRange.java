@@ -1,6 +1,8 @@
 package dev.bookpost.domain.booking.internal;
 
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,13 @@ public record DayRange(@Nullable LocalDate first, @Nullable LocalDate last) {
 
     public boolean includes(LocalDate day) {
         return (first == null || !day.isBefore(first)) && !endsBefore(day);
+    }
+
+    /** It takes any moment, also one that is too distant to be a date. */
+    public boolean includes(Instant moment, ZoneId zone) {
+        return (first == null || !moment.isBefore(first.atStartOfDay(zone).toInstant()))
+                && (last == null
+                        || moment.isBefore(last.plusDays(1).atStartOfDay(zone).toInstant()));
     }
 
     public boolean endsBefore(LocalDate day) {

@@ -26,7 +26,9 @@ public record BookingTerms(@Nullable Integer freeCancelHours, Set<Mark> marks) {
         /** It is a date of a series that has had an email of its own, so summaries no longer cover it. */
         EMAILED_SEPARATELY,
         /** It took over the visit of a late cancellation of the same seat, so giving it up again is also late. */
-        RETAKEN
+        RETAKEN,
+        /** It was cancelled late, and its visit has paid for taking the same seat again. */
+        VISIT_REUSED
     }
 
     public boolean has(Mark mark) {

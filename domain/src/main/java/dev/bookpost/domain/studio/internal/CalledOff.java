@@ -39,7 +39,7 @@ public record CalledOff(Cause cause, @Nullable String reason) {
         }
         boolean isOpenOffer = booking.details().offered() && booking.state().holdUntil() != null;
         return isOpenOffer ? Optional.empty() : Optional.of(new CalledOff(Cause.DROPPED, null));
-}
+    }
 
     /** Returns the reason of a closure that prevents this day's bookings of this length. They may run into a later day. */
     public static @Nullable String closureReasonOn(Resource resource, LocalDate day, int minutes) {

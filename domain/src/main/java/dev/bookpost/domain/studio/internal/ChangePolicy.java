@@ -86,7 +86,8 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
      * whatever was closed later, if its member was present, or if it has ended and still uses her visit.
      */
     public static boolean isCalledOff(Booking booking, Resource resource, Instant now) {
-        boolean isCharged = booking.details().passId() != null && !booking.details().waived();
+        boolean isCharged =
+                booking.details().passId() != null && !booking.details().waived();
         if (isAttended(booking) || (isCharged && !booking.slot().end().isAfter(now))) {
             return false;
         }

@@ -16,7 +16,8 @@ public final class Register {
     private Register() {}
 
     public static boolean isOpenForCorrections(Slot session, Instant now) {
-        return !session.end().isAfter(now) && session.end().plus(OPEN_AFTER_THE_END).isAfter(now);
+        return !session.end().isAfter(now)
+                && session.end().plus(OPEN_AFTER_THE_END).isAfter(now);
     }
 
     /** Whether these bookings, or else the timetable, show a session at exactly this time. */

@@ -39,9 +39,9 @@ public final class SessionMatcher {
      */
     public List<Instant> successorsOf(Instant start) {
         if (!after.isWithinDays(start)) {
- return List.of();
- }
- LocalDate date = LocalDate.ofInstant(start, after.zone());
+            return List.of();
+        }
+        LocalDate date = LocalDate.ofInstant(start, after.zone());
         Day day = day(date);
         if (day.dropped().size() == day.added().size() && day.dropped().contains(start)) {
             return List.of(day.added().get(day.dropped().indexOf(start)));

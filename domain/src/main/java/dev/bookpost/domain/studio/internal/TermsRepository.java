@@ -34,7 +34,8 @@ public interface TermsRepository {
     /** Records the confirmed time that a member gave up by asking to move the booking. */
     void recordReleased(UUID bookingId, Instant start);
 
-    Optional<Instant> releasedStart(UUID bookingId);
+    /** Leaves out the bookings that have released no time. */
+    Map<UUID, Instant> releasedStarts(Collection<UUID> bookingIds);
 
     /** Records a deadline for the resource's upcoming bookings, except those that have a more lenient one. */
     void keepDeadline(UUID resourceId, int freeCancelHours, Instant now);

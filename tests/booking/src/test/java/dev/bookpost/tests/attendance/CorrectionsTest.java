@@ -33,24 +33,29 @@ class CorrectionsTest extends ClockFixture {
         assertThat(addToClass(yoga, 14, ann, "key=once")).contains("Added and marked present");
         addToClass(yoga, 14, ann, "key=once");
 
-        assertThat(ann.client().get("/api/bookings").json().findValuesAsText("attendance")).containsExactly("PRESENT");
+        assertThat(ann.client().get("/api/bookings").json().findValuesAsText("attendance"))
+                .containsExactly("PRESENT");
         assertThat(visitsUsed(ann)).isOne();
-        assertThat(STUDIO.column("select kind from email_outbox where kind <> 'member-welcome'")).isEmpty();
-        assertThat(OWNER.get("/api/events?cursor=" + cursor).json().findValuesAsText("type")).containsExactly("booking.created");
+        assertThat(STUDIO.column("select kind from email_outbox where kind <> 'member-welcome'"))
+                .isEmpty();
+        assertThat(OWNER.get("/api/events?cursor=" + cursor).json().findValuesAsText("type"))
+                .containsExactly("booking.created");
     }
 
     @Test
     void her_pass_is_judged_on_the_date_of_the_session() {
         Person expired = STUDIO.member("Expired");
         Person later = STUDIO.member("Later");
-        OWNER.post(passesOf(expired), "{'visits': 5, 'validUntil': '2027-03-01'}").expect(201);
+        OWNER.post(passesOf(expired), "{'visits': 5, 'validUntil': '2027-03-01'}")
+                .expect(201);
         OWNER.post(passesOf(later), "{'visits': 5, 'validFrom': '2027-03-02'}").expect(201);
         passTo(TestStudio.at(72));
 
         assertThat(addToClass(yoga, 14, expired)).contains("Added and marked present");
         assertThat(addToClass(yoga, 14, later)).contains("Later has no pass");
         assertThat(addToClass(yoga, 14, later, "singleVisit=1")).contains("Added and marked present");
-        assertThat(OWNER.get(passesOf(later)).json().findValuesAsText("remaining")).containsExactlyInAnyOrder("5", "0");
+        assertThat(OWNER.get(passesOf(later)).json().findValuesAsText("remaining"))
+                .containsExactlyInAnyOrder("5", "0");
     }
 
     @Test
@@ -71,7 +76,9 @@ class CorrectionsTest extends ClockFixture {
     @Test
     void of_several_desks_only_one_gets_the_last_seat() throws InterruptedException {
         book(ann, yoga, 14);
-        List<Person> guests = Stream.of("Cleo", "Dan", "Eve", "Fay").map(ClockFixture::memberWithPass).toList();
+        List<Person> guests = Stream.of("Cleo", "Dan", "Eve", "Fay")
+                .map(ClockFixture::memberWithPass)
+                .toList();
         passTo(TestStudio.at(16));
 
         Eventually.atOnce(guests.size(), number -> addToClass(yoga, 14, guests.get(number % guests.size())));
@@ -95,7 +102,8 @@ class CorrectionsTest extends ClockFixture {
     @Test
     void the_api_still_refuses_a_session_that_has_ended() {
         passTo(TestStudio.at(15));
-        String body = TestStudio.request(yoga, 14, 15).replace("}", ", 'override': true, 'memberId': '" + ann.member().id() + "'}");
+        String body = TestStudio.request(yoga, 14, 15)
+                .replace("}", ", 'override': true, 'memberId': '" + ann.member().id() + "'}");
 
         assertThat(OWNER.post("/api/bookings", body).problem()).isEqualTo("too-soon");
     }
@@ -127,16 +135,25 @@ class CorrectionsTest extends ClockFixture {
         assertThat(sayItDidNotTakePlace()).contains("2 bookings were cancelled");
         sayItDidNotTakePlace();
 
-        assertThat(List.of(ann, bo, cleo)).allSatisfy(person -> assertThat(visitsUsed(person)).isZero());
-        assertThat(email(ann, "booking-cancelled")).contains(DID_NOT_TAKE_PLACE, "The teacher was ill", "1 visit was returned");
+        assertThat(List.of(ann, bo, cleo))
+                .allSatisfy(person -> assertThat(visitsUsed(person)).isZero());
+        assertThat(email(ann, "booking-cancelled"))
+                .contains(DID_NOT_TAKE_PLACE, "The teacher was ill", "1 visit was returned");
         assertThat(emails(ann)).containsOnlyOnce("booking-cancelled");
         assertThat(emails(bo)).containsOnlyOnce("cancellation-excused");
-        assertThat(STUDIO.column("select expires_at from email_outbox where kind = 'booking-cancelled' and recipient = ?", ann.email()))
+        assertThat(STUDIO.column(
+                        "select expires_at from email_outbox where kind = 'booking-cancelled' and recipient = ?",
+                        ann.email()))
                 .as("the email must not expire with the session")
                 .containsOnlyNulls();
-        assertThat(ann.page("/bookings/" + unmarked)).contains(DID_NOT_TAKE_PLACE).doesNotContain("This uses");
-        assertThat(cleo.page("/bookings/" + absent)).contains(DID_NOT_TAKE_PLACE).doesNotContain("No-show");
-        assertThat(OWNER.get("/api/events?cursor=" + cursor).json().findValuesAsText("bookingId")).containsOnly(unmarked, late, absent);
+        assertThat(ann.page("/bookings/" + unmarked))
+                .contains(DID_NOT_TAKE_PLACE)
+                .doesNotContain("This uses");
+        assertThat(cleo.page("/bookings/" + absent))
+                .contains(DID_NOT_TAKE_PLACE)
+                .doesNotContain("No-show");
+        assertThat(OWNER.get("/api/events?cursor=" + cursor).json().findValuesAsText("bookingId"))
+                .containsOnly(unmarked, late, absent);
         assertThat(addToClass(yoga, 14, ann)).contains(DID_NOT_TAKE_PLACE + ", so nobody");
     }
 
@@ -177,9 +194,12 @@ class CorrectionsTest extends ClockFixture {
         edit(yoga, "'closures': [{'from': '2027-03-01', 'to': '2027-03-01'}]");
 
         assertThat(List.of(ann.page("/bookings/" + present), bo.page("/bookings/" + unmarked)))
-                .allSatisfy(page -> assertThat(page).contains("This uses 1 visit").doesNotContain(DID_NOT_TAKE_PLACE, "were closed"));
+                .allSatisfy(page -> assertThat(page)
+                        .contains("This uses 1 visit")
+                        .doesNotContain(DID_NOT_TAKE_PLACE, "were closed"));
         assertThat(read(present).json().has("calledOff")).isFalse();
-        assertThat(List.of(ann.page("/timetable"), DESK.page(list))).allSatisfy(page -> assertThat(page).doesNotContain("Cancelled"));
+        assertThat(List.of(ann.page("/timetable"), DESK.page(list)))
+                .allSatisfy(page -> assertThat(page).doesNotContain("Cancelled"));
     }
 
     @Test

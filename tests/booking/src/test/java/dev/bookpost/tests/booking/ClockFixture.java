@@ -25,14 +25,16 @@ public abstract class ClockFixture {
     @AfterEach
     protected void emptyTheStudio() {
         CLOCK.now = TestStudio.NOW;
-        STUDIO.db.execute("truncate resource, member_pass, staff_subscription, calendar_feed, email_outbox, closure_check cascade");
+        STUDIO.db.execute(
+                "truncate resource, member_pass, staff_subscription, calendar_feed, email_outbox, closure_check cascade");
         STUDIO.db.execute("delete from member where id <> ?", DESK.member().id());
         STUDIO.db.execute("update studio set closures = '[]'");
     }
 
     /** Moves the clock, and runs the scheduled jobs. Nobody's session ends. */
     protected static void passTo(Instant moment) {
-        STUDIO.db.execute("update member_token set expires_at = expires_at + interval '1 year' where expires_at < '2028-01-01'");
+        STUDIO.db.execute(
+                "update member_token set expires_at = expires_at + interval '1 year' where expires_at < '2028-01-01'");
         STUDIO.useCases.resources().returnClosedVisits();
         CLOCK.now = moment;
         STUDIO.useCases.resources().returnClosedVisits();
@@ -50,7 +52,8 @@ public abstract class ClockFixture {
     }
 
     protected static int visitsUsed(Person person) {
-        return VISITS - OWNER.get(passesOf(person)).json().at("/items/0/remaining").asInt();
+        return VISITS
+                - OWNER.get(passesOf(person)).json().at("/items/0/remaining").asInt();
     }
 
     /** Adds a class for two that needs a pass, with a deadline of two hours. */
@@ -73,11 +76,13 @@ public abstract class ClockFixture {
     }
 
     protected static void mark(String booking, String attendance) {
-        OWNER.send("PUT", "/api/bookings/" + booking + "/attendance", "{'attendance': '" + attendance + "'}").expect(200);
+        OWNER.send("PUT", "/api/bookings/" + booking + "/attendance", "{'attendance': '" + attendance + "'}")
+                .expect(200);
     }
 
     protected static String classList(UUID resource, int hour) {
-        return "/studio/bookings?resource=%s&from=%s&to=%s".formatted(resource, TestStudio.at(hour), TestStudio.at(hour + 1));
+        return "/studio/bookings?resource=%s&from=%s&to=%s"
+                .formatted(resource, TestStudio.at(hour), TestStudio.at(hour + 1));
     }
 
     /** Returns the page on which a time is booked. */
@@ -87,14 +92,22 @@ public abstract class ClockFixture {
 
     /** Sends the class list's form that adds a member. */
     protected static String addToClass(UUID resource, int hour, Person person, String... more) {
-        Stream<String> fields = Stream.of("action=add", "confirm=1", "minutes=60", "member=" + person.member().id(),
+        Stream<String> fields = Stream.of(
+                "action=add",
+                "confirm=1",
+                "minutes=60",
+                "member=" + person.member().id(),
                 "start=" + LocalDateTime.ofInstant(TestStudio.at(hour), ZoneOffset.UTC));
-        return DESK.submit(classList(resource, hour), Stream.concat(fields, Stream.of(more)).toArray(String[]::new));
+        return DESK.submit(
+                classList(resource, hour),
+                Stream.concat(fields, Stream.of(more)).toArray(String[]::new));
     }
 
     /** Returns the kinds of queued emails, apart from the welcome. */
     protected static List<String> emails(Person person) {
-        return STUDIO.column("select kind from email_outbox where recipient = ? and kind <> 'member-welcome' order by seq", person.email());
+        return STUDIO.column(
+                "select kind from email_outbox where recipient = ? and kind <> 'member-welcome' order by seq",
+                person.email());
     }
 
     /** Returns the plain text of the latest queued email of a kind, on one line. */

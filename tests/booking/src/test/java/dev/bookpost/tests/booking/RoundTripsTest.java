@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -175,6 +176,49 @@ class RoundTripsTest {
                 .filteredOn(page -> many.get(page).size() > few.get(page).size())
                 .isEmpty();
         assertThat(many.get("Owner /studio/week")).hasSizeLessThanOrEqualTo(25);
+    }
+
+    @Test
+    void day_takes_the_same_with_ten_times_the_classes_requests_and_walk_ins() {
+        Runnable visit = () -> assertThat(STUDIO.operator.page("/studio/day"))
+                .contains("Weekly: 3 dates", "earlier booking", "1 no-show");
+        addBusyClass(1);
+        int few = POOL.roundTripsOf(visit).size();
+        IntStream.rangeClosed(2, 10).forEach(this::addBusyClass);
+
+        assertThat(POOL.roundTripsOf(visit)).hasSize(few).hasSizeLessThanOrEqualTo(40);
+    }
+
+    /** Adds a running class with a walk-in, and a weekly request, a moved one, and one that the desk made for a newcomer. */
+    private void addBusyClass(int number) {
+        Client owner = STUDIO.operator.client();
+        UUID id = STUDIO.resource(
+                "'capacity': 2, 'lengths': [60], 'approval': 'manual', 'hours': {'mon': '10:00-14:00'}");
+        BiFunction<Integer, String, String> forGuest = (hour, how) -> TestStudio.request(id, hour, hour + 1)
+                .replace(
+                        "}",
+                        ", 'memberId': '"
+                                + STUDIO.member("Guest " + number).member().id() + "', " + how + "}");
+        String absent = owner.post("/api/bookings", forGuest.apply(10, "'override': true"))
+                .expect(201)
+                .text("id");
+        owner.send("PUT", "/api/bookings/" + absent + "/attendance", "{'attendance': 'NO_SHOW'}")
+                .expect(200);
+        Stream.of(10, 10)
+                .forEach(hour -> owner.post("/api/bookings", forGuest.apply(hour, "'override': true"))
+                        .expect(201));
+        owner.post("/api/series", forGuest.apply(11, "'memberAsked': true, 'weeks': 3"))
+                .expect(201);
+        String moved = owner.post("/api/bookings", forGuest.apply(12, "'override': true"))
+                .expect(201)
+                .text("id");
+        owner.post(
+                        "/api/bookings/" + moved + "/reschedule",
+                        TestStudio.times(13, 14).replace("}", ", 'memberAsked': true}"))
+                .expect(200);
+        String newcomer = forGuest.apply(12, "'memberAsked': true");
+        STUDIO.db.execute("update member set email_confirmed = false where strpos(?, id::text) > 0", newcomer);
+        owner.post("/api/bookings", newcomer).expect(201);
     }
 
     @Test

@@ -23,7 +23,9 @@ class DemoWeekTest {
                 .isNotEmpty()
                 .containsOnly("12");
         assertThat(database.count("email")).isZero();
-        assertThat(database.count("resource where first_day = last_day and extract(isodow from last_day) = 6 and last_day > current_date"))
+        assertThat(
+                        database.count(
+                                "resource where first_day = last_day and extract(isodow from last_day) = 6 and last_day > current_date"))
                 .isOne();
         assertThat(database.count("member where (locale = 'ko') <> (name ~ '^[가-힣]+$')"))
                 .isZero();

@@ -54,7 +54,7 @@ class FirstRunTest {
                             .toString())
                     .contains("operator", "Europe/Berlin", "\"locale\":\"en\"");
 
-            owner.open("/setup/email?language=ko");
+            owner.send("/language?back=/setup/email", "locale=ko");
             owner.send("/setup/email");
             assertThat(empty.inbox.mails())
                     .map(mail -> mail.mail().getSubject())

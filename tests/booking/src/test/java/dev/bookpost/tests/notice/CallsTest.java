@@ -126,7 +126,7 @@ class CallsTest extends StudioFixture {
 
         Browser desk = new Browser(STUDIO.person("Desk", Role.FRONT_DESK).client());
         desk.send("/studio/calls", tick);
-        assertThat(desk.path()).isEqualTo("/studio/day");
+        assertThat(desk.path()).isEqualTo("/studio/day?done=told");
         assertThat(toCall()).containsExactly("Child CANCELLED CANCELLED");
         OWNER.send("DELETE", "/api/members/" + child, "").expect(204);
         assertThat(STUDIO.column("select topic from member_call where member_id = ?::uuid", child))

@@ -20,12 +20,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A workshop on Saturday 13 March, and a course on six Tuesdays from 9 March. Both are taught by Kim, in room A. */
 class FirstAndLastDayTest extends ClockFixture {
-    private static final String SHARED = "'capacity': 2, 'lengths': [60], 'everyMinutes': 60, 'teacher': 'Kim', 'room': 'A', 'requiresPass': true, ";
+    private static final String SHARED =
+            "'capacity': 2, 'lengths': [60], 'everyMinutes': 60, 'teacher': 'Kim', 'room': 'A', 'requiresPass': true, ";
     private static final int SATURDAY = 12 * 24 + 14;
     private static final int TUESDAY = 8 * 24 + 18;
 
-    private final UUID workshop = STUDIO.resource(SHARED + "'name': 'Workshop', 'hours': {'sat': '14:00-15:00'}, " + days("03-13", "03-13"));
-    private final UUID course = STUDIO.resource(SHARED + "'name': 'Course', 'hours': {'tue': '18:00-19:00'}, " + days("03-09", "04-13"));
+    private final UUID workshop =
+            STUDIO.resource(SHARED + "'name': 'Workshop', 'hours': {'sat': '14:00-15:00'}, " + days("03-13", "03-13"));
+    private final UUID course =
+            STUDIO.resource(SHARED + "'name': 'Course', 'hours': {'tue': '18:00-19:00'}, " + days("03-09", "04-13"));
     private final Person cleo = memberWithPass("Cleo");
 
     private static String days(String first, String last) {
@@ -33,16 +36,27 @@ class FirstAndLastDayTest extends ClockFixture {
     }
 
     private static List<String> offered(UUID resource) {
-        return STUDIO.visitor.get("/api/resources/" + resource + "/slots?from=2027-03-01&to=2027-04-30").expect(200).json().findValuesAsText("start");
+        return STUDIO.visitor
+                .get("/api/resources/" + resource + "/slots?from=2027-03-01&to=2027-04-30")
+                .expect(200)
+                .json()
+                .findValuesAsText("start");
     }
 
     private static List<String> weekly(int hour, int weeks) {
-        return IntStream.range(0, weeks).mapToObj(week -> TestStudio.at(hour + week * WEEK).toString()).toList();
+        return IntStream.range(0, weeks)
+                .mapToObj(week -> TestStudio.at(hour + week * WEEK).toString())
+                .toList();
     }
 
     private static List<String> series(Person person, UUID resource, int hour, int weeks) {
         String body = TestStudio.request(resource, hour, hour + 1).replace("}", ", 'weeks': " + weeks + "}");
-        return person.client().post("/api/series", body).expect(201).json().path("bookings").findValuesAsText("id");
+        return person.client()
+                .post("/api/series", body)
+                .expect(201)
+                .json()
+                .path("bookings")
+                .findValuesAsText("id");
     }
 
     private static List<Boolean> calledOff(List<String> bookings) {
@@ -51,36 +65,61 @@ class FirstAndLastDayTest extends ClockFixture {
 
     private static long eventsOf(String name) {
         String url = OWNER.post("/api/feeds", "{'scope': 'STUDIO'}").text("url");
-        return DESK.page(url.replace("https://studio.example", "")).lines().filter(line -> line.startsWith("SUMMARY:" + name)).count();
+        return DESK.page(url.replace("https://studio.example", ""))
+                .lines()
+                .filter(line -> line.startsWith("SUMMARY:" + name))
+                .count();
     }
 
     private void waitFor(UUID resource, int hour) {
-        cleo.client().post("/api/waitlist", TestStudio.request(resource, hour, hour + 1)).expect(201);
+        cleo.client()
+                .post("/api/waitlist", TestStudio.request(resource, hour, hour + 1))
+                .expect(201);
     }
 
     /** Sends the workshop's settings form. A field that is named here replaces the usual one. */
     private String saveWorkshop(String... fields) {
         String path = "/studio/resources/" + workshop;
-        Stream<String> usual = Stream.of("seen=" + Browser.valueOf("seen", DESK.page(path)), "names.en=Workshop", "capacity=2", "lengths=60",
-                "everyMinutes=60", "teacher=Kim", "room=A", "requiresPass=true", "hours.sat=14:00-15:00");
+        Stream<String> usual = Stream.of(
+                "seen=" + Browser.valueOf("seen", DESK.page(path)),
+                "names.en=Workshop",
+                "capacity=2",
+                "lengths=60",
+                "everyMinutes=60",
+                "teacher=Kim",
+                "room=A",
+                "requiresPass=true",
+                "hours.sat=14:00-15:00");
         return DESK.submit(path, Stream.concat(Stream.of(fields), usual).toArray(String[]::new));
     }
 
     @Test
     void only_the_sessions_between_the_days_are_offered_listed_and_booked() {
-        OWNER.send("PATCH", "/api/studio", "{'closures': [{'from': '2027-03-20', 'to': '2027-03-20'}]}").expect(200);
+        OWNER.send("PATCH", "/api/studio", "{'closures': [{'from': '2027-03-20', 'to': '2027-03-20'}]}")
+                .expect(200);
 
         assertThat(offered(workshop)).isEqualTo(weekly(SATURDAY, 1));
         assertThat(offered(course)).isEqualTo(weekly(TUESDAY, 6));
         assertThat(List.of(SATURDAY - WEEK, SATURDAY + 2 * WEEK, SATURDAY + 200 * WEEK))
-                .allSatisfy(hour -> assertThat(ann.book(workshop, hour, hour + 1).problem()).isEqualTo("outside-hours"));
-        assertThat(List.of("/studio/week?week=2027-03-08", "/studio/day?day=2027-03-13", "/timetable?week=2027-03-08", "/studio/month"))
+                .allSatisfy(hour ->
+                        assertThat(ann.book(workshop, hour, hour + 1).problem()).isEqualTo("outside-hours"));
+        assertThat(List.of(
+                        "/studio/week?week=2027-03-08",
+                        "/studio/day?day=2027-03-13",
+                        "/timetable?week=2027-03-08",
+                        "/studio/month"))
                 .allSatisfy(path -> assertThat(DESK.page(path)).contains(">Workshop<"));
-        assertThat(List.of("/studio/week", "/studio/week?week=2027-03-15", "/timetable?week=2027-03-15", "/studio/month?month=2027-04"))
+        assertThat(List.of(
+                        "/studio/week",
+                        "/studio/week?week=2027-03-15",
+                        "/timetable?week=2027-03-15",
+                        "/studio/month?month=2027-04"))
                 .allSatisfy(path -> assertThat(DESK.page(path)).doesNotContain("Workshop"));
         assertThat(List.of(eventsOf("Workshop"), eventsOf("Course"))).containsExactly(1L, 6L);
         assertThat(ann.page("/")).contains("Saturday 13 March", "9 March to 13 April");
-        assertThat(ann.page("/resources/" + workshop)).as("it opens at the first day").contains("start=" + TestStudio.at(SATURDAY));
+        assertThat(ann.page("/resources/" + workshop))
+                .as("it opens at the first day")
+                .contains("start=" + TestStudio.at(SATURDAY));
         assertThat(ann.page(choice(workshop, SATURDAY))).doesNotContain("Repeat weekly");
     }
 
@@ -102,7 +141,8 @@ class FirstAndLastDayTest extends ClockFixture {
         book(ann, other, SATURDAY + WEEK);
         book(ann, workshop, SATURDAY);
         assertThat(List.of("2027-03-08", "2027-03-15"))
-                .allSatisfy(week -> assertThat(DESK.page("/studio/week?week=" + week)).doesNotContain("conflict"));
+                .allSatisfy(week ->
+                        assertThat(DESK.page("/studio/week?week=" + week)).doesNotContain("conflict"));
     }
 
     @Test
@@ -114,7 +154,8 @@ class FirstAndLastDayTest extends ClockFixture {
 
         assertThat(bo.page(page)).contains("value=\"6\"", "The last day is Tuesday 13 April");
         assertThat(bo.submit(page, "weeks=10")).contains("book the other 5");
-        assertThat(bo.submit(choice(course, TUESDAY + 6 * WEEK).replace("/book", "/weekly"), "weeks=2")).contains("Nothing was booked");
+        assertThat(bo.submit(choice(course, TUESDAY + 6 * WEEK).replace("/book", "/weekly"), "weeks=2"))
+                .contains("Nothing was booked");
     }
 
     @Test
@@ -129,7 +170,8 @@ class FirstAndLastDayTest extends ClockFixture {
         DESK.submit("/studio/resources/" + course + "/moves", "move.TUESDAY+18:00=TUESDAY 19:00");
 
         assertThat(dates).map(id -> read(id).text("start")).isEqualTo(weekly(TUESDAY + 1, 6));
-        assertThat(cleo.client().get("/api/waitlist").json().findValuesAsText("start")).isEqualTo(weekly(TUESDAY + 1, 1));
+        assertThat(cleo.client().get("/api/waitlist").json().findValuesAsText("start"))
+                .isEqualTo(weekly(TUESDAY + 1, 1));
     }
 
     @Test
@@ -139,7 +181,9 @@ class FirstAndLastDayTest extends ClockFixture {
         assertThat(saveWorkshop("hours.sat=15:00-16:00")).containsPattern("value=\"SATURDAY 15:00\" selected");
         DESK.submit("/studio/resources/" + workshop + "/moves", "move.SATURDAY+14:00=SATURDAY 15:00");
 
-        assertThat(offered(workshop)).containsExactly(read(booking).text("start")).isEqualTo(weekly(SATURDAY + 1, 1));
+        assertThat(offered(workshop))
+                .containsExactly(read(booking).text("start"))
+                .isEqualTo(weekly(SATURDAY + 1, 1));
     }
 
     @ParameterizedTest
@@ -147,21 +191,31 @@ class FirstAndLastDayTest extends ClockFixture {
     void postponing_warns_first_calls_off_the_bookings_and_moves_nobody(String day, String weekday, int hoursLater) {
         List<String> bookings = List.of(book(ann, workshop, SATURDAY), book(bo, workshop, SATURDAY));
         waitFor(workshop, SATURDAY);
-        List<String> fields = new ArrayList<>(List.of("firstDay=" + day, "lastDay=" + day, "hours." + weekday + "=14:00-15:00", "hours.sat="));
+        List<String> fields = new ArrayList<>(
+                List.of("firstDay=" + day, "lastDay=" + day, "hours." + weekday + "=14:00-15:00", "hours.sat="));
 
         String warning = saveWorkshop(fields.toArray(String[]::new));
-        assertThat(warning).contains("outside these days: 2", "Nobody is moved", "(1 waiting)", "value=\"" + day + "\"");
+        assertThat(warning)
+                .contains("outside these days: 2", "Nobody is moved", "(1 waiting)", "value=\"" + day + "\"");
         assertThat(calledOff(bookings)).containsOnly(false);
         fields.add("accepted=" + Browser.valueOf("accepted", warning));
 
-        assertThat(saveWorkshop(fields.toArray(String[]::new))).contains("no longer fit this schedule: 2").doesNotContain("Move bookings");
+        assertThat(saveWorkshop(fields.toArray(String[]::new)))
+                .contains("no longer fit this schedule: 2")
+                .doesNotContain("Move bookings");
         assertThat(calledOff(bookings)).containsOnly(true);
         assertThat(emails(cleo)).containsExactly("waitlist-ended");
-        assertThat(STUDIO.column("select kind from email_outbox where kind = 'booking-reminder'")).isEmpty();
-        assertThat(STUDIO.visitor.get("/api/resources/" + workshop + "/slots?from=" + day).json().findValuesAsText("free")).containsExactly("2");
+        assertThat(STUDIO.column("select kind from email_outbox where kind = 'booking-reminder'"))
+                .isEmpty();
+        assertThat(STUDIO.visitor
+                        .get("/api/resources/" + workshop + "/slots?from=" + day)
+                        .json()
+                        .findValuesAsText("free"))
+                .containsExactly("2");
 
         int later = SATURDAY + hoursLater;
-        assertThat(DESK.page("/resources/" + workshop + "?day=2027-03-13&move=" + bookings.getFirst())).contains("start=" + TestStudio.at(later));
+        assertThat(DESK.page("/resources/" + workshop + "?day=2027-03-13&move=" + bookings.getFirst()))
+                .contains("start=" + TestStudio.at(later));
         DESK.submit(choice(workshop, later) + "&move=" + bookings.getFirst(), "memberAsked=");
         passTo(TestStudio.at(later + 2));
         assertThat(List.of(visitsUsed(ann), visitsUsed(bo))).containsExactly(1, 0);
@@ -230,7 +284,9 @@ class FirstAndLastDayTest extends ClockFixture {
     void a_course_keeps_its_local_time_and_its_last_day_when_the_clocks_change() {
         edit(course, "'timeZone': 'America/Los_Angeles'");
 
-        assertThat(series(ann, course, TUESDAY + 8, 10)).map(id -> read(id).text("start")).hasSize(6)
+        assertThat(series(ann, course, TUESDAY + 8, 10))
+                .map(id -> read(id).text("start"))
+                .hasSize(6)
                 .startsWith("2027-03-10T02:00:00Z", "2027-03-17T01:00:00Z")
                 .endsWith("2027-04-14T01:00:00Z");
     }
@@ -239,7 +295,8 @@ class FirstAndLastDayTest extends ClockFixture {
     void a_private_lesson_outside_the_days_still_takes_place() {
         edit(workshop, "'capacity': 1");
         String booking = book(ann, workshop, SATURDAY);
-        assertThat(saveWorkshop("capacity=1", "firstDay=2027-03-20", "lastDay=")).contains("They still take place unless");
+        assertThat(saveWorkshop("capacity=1", "firstDay=2027-03-20", "lastDay="))
+                .contains("They still take place unless");
 
         edit(workshop, days("03-20", "03-20"));
 
@@ -252,7 +309,8 @@ class FirstAndLastDayTest extends ClockFixture {
         String path = "/api/resources/" + course;
         edit(course, "'capacity': 3");
         STUDIO.useCases.resources().change(DESK.member(), course, form -> form);
-        assertThat(OWNER.send("PATCH", path, OWNER.get(path).json().toString()).text("lastDay")).isEqualTo("2027-04-13");
+        assertThat(OWNER.send("PATCH", path, OWNER.get(path).json().toString()).text("lastDay"))
+                .isEqualTo("2027-04-13");
 
         Client.Answer answer = OWNER.send("PATCH", path, "{'lastDay': null}").expect(200);
 
@@ -267,18 +325,25 @@ class FirstAndLastDayTest extends ClockFixture {
                 .header("Idempotency-Key", "one")
                 .POST(BodyPublishers.ofString("{\"name\": \"Talk\", \"lastDay\": \"" + day + "\"}")));
 
-        assertThat(Stream.of("2027-05-01", "2027-05-01", "2027-05-02").map(add).map(Client.Answer::status)).containsExactly(201, 201, 409);
+        assertThat(Stream.of("2027-05-01", "2027-05-01", "2027-05-02").map(add).map(Client.Answer::status))
+                .containsExactly(201, 201, 409);
     }
 
     @ParameterizedTest
-    @CsvSource({"2027-02-30, Enter a date", "next week, Enter a date", "0000-03-13, Enter a date", "2027-03-12, can’t be before the first day"})
+    @CsvSource({
+        "2027-02-30, Enter a date",
+        "next week, Enter a date",
+        "0000-03-13, Enter a date",
+        "2027-03-12, can’t be before the first day"
+    })
     void a_bad_last_day_gets_a_message_and_the_form_keeps_its_input(String day, String message) {
         Client.Answer answer = Client.send(OWNER.request("/api/resources/" + workshop)
                 .method("PATCH", BodyPublishers.ofString("{\"lastDay\": \"" + day + "\"}")));
 
         assertThat(answer.problem()).isEqualTo("invalid-request");
         assertThat(answer.json().path("errors").toString()).contains("lastDay", message);
-        assertThat(saveWorkshop("firstDay=2027-03-13", "lastDay=" + day, "room=B")).contains(message, "value=\"" + day + "\"", "value=\"B\"");
+        assertThat(saveWorkshop("firstDay=2027-03-13", "lastDay=" + day, "room=B"))
+                .contains(message, "value=\"" + day + "\"", "value=\"B\"");
         assertThat(offered(workshop)).isEqualTo(weekly(SATURDAY, 1));
     }
 
@@ -287,6 +352,7 @@ class FirstAndLastDayTest extends ClockFixture {
         String seen = Browser.valueOf("seen", DESK.page("/studio/resources/" + workshop));
         edit(workshop, days("03-20", "03-20"));
 
-        assertThat(saveWorkshop("seen=" + seen, "firstDay=2027-03-13", "lastDay=2027-03-13")).contains("have changed since");
+        assertThat(saveWorkshop("seen=" + seen, "firstDay=2027-03-13", "lastDay=2027-03-13"))
+                .contains("have changed since");
     }
 }

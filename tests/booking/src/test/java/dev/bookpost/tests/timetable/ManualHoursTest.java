@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ManualHoursTest {
-    private static final Pattern EXAMPLE = Pattern.compile("(?<!Ambiguous ones such as )`((?:오전 )?\\d{1,2}(?:[:시]|am|-\\d{1,2}\\b)[^`]*)`");
+    private static final Pattern EXAMPLE =
+            Pattern.compile("(?<!Ambiguous ones such as )`((?:오전 )?\\d{1,2}(?:[:시]|am|-\\d{1,2}\\b)[^`]*)`");
 
     @ParameterizedTest
     @ValueSource(strings = {"bookings.md", "timetable-changes.md"})
@@ -23,8 +24,12 @@ class ManualHoursTest {
                 .map(example -> example.group(1))
                 .toList();
 
-        assertThat(examples).isNotEmpty()
-                .allSatisfy(hours -> assertThat(new OpeningHours(Map.of("mon", hours)).text().get("mon").split(","))
+        assertThat(examples)
+                .isNotEmpty()
+                .allSatisfy(hours -> assertThat(new OpeningHours(Map.of("mon", hours))
+                                .text()
+                                .get("mon")
+                                .split(","))
                         .hasSameSizeAs(hours.split(",")));
     }
 }

@@ -95,8 +95,8 @@ class StudioWeekTest {
         click("Issue pass");
         finished("issue a pass", 3, "10 of 10 visits left");
 
-        click(lesson(soon, 2), "Reschedule: Guest 100", later);
-        finished("move a booking", 3, later + " – ");
+        click(lesson(soon, 2), "Reschedule: Guest 100", "The studio", later);
+        finished("move a booking", 4, later + " – ");
 
         click(lesson(later, 2)).type("who", "Guest 102");
         click("Add to class").type("who", "Guest 103");
@@ -112,8 +112,8 @@ class StudioWeekTest {
                 .set("start", monday + "T12:00")
                 .enter();
         page.open(service, "/studio/day?day=" + monday);
-        click("Guest 200", "Reschedule", "15:00");
-        finished("move a private booking", 3, "15:00 – ");
+        click("Guest 200", "Reschedule", "The member", "15:00");
+        finished("move a private booking", 4, "15:00 – ");
     }
 
     private void handleChanges() {

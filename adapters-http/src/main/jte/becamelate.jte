@@ -1,0 +1,2 @@
+@param ConsentFields consent
+@if(consent.question() != null)<p class="panel bad" role="alert" tabindex="-1" autofocus>${consent.question()}</p>@endif

@@ -1,0 +1,17 @@
+@import java.util.List
+@param BookingPages.Booked moving
+@param boolean late
+!{var page = moving.page();}
+!{var consent = new ConsentFields(moving.form());}
+<input type="hidden" name="late" value="${consent.lateDates(late)}">
+@if(!moving.isOwn())
+  <fieldset class="stack">
+    <legend><strong>${page.text("move.who")}</strong></legend>
+    @for(var value : late ? List.of("1", "free", "") : List.of("1", ""))
+      !{var key = "move.who." + (value.isEmpty() ? "studio" : value.equals("free") ? "excused" : late ? "late" : "member");}
+      <label class="check"><input type="radio" name="memberAsked" value="${value}" required checked="${consent.isChosen(value)}"><span>${page.text(key)}<br><span class="soft small">${page.text(key + ".text")}</span></span></label>
+    @endfor
+  </fieldset>
+@elseif(late)
+  <p class="panel wait">${page.text("move.late")}</p>
+@endif
