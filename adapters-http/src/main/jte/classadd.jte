@@ -49,7 +49,7 @@
     @if(!group.isOver())<button name="weekly" value="1">${page.text("series")}</button>@endif
   </form>
   @if(!group.takesNames())
-    @if(form.problem() == null)<p>${page.text(group.isOver() ? "fault.register.full" : "waitlist.closed")}</p>@endif
+    @if(form.problem() == null || !group.isOver() || !form.has("action"))<p>${page.text(group.isOver() ? "fault.register.full" : "waitlist.closed")}</p>@endif
   @elseif(group.takesCorrections())
     <p class="soft small">${page.text("group.add.present.text")}</p>
   @endif

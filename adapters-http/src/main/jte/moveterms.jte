@@ -5,7 +5,7 @@
 !{var consent = new ConsentFields(moving.form());}
 <input type="hidden" name="late" value="${consent.lateDates(late)}">
 @if(!moving.isOwn())
-  <fieldset class="stack">
+  <fieldset class="stack question">
     <legend><strong>${page.text("move.who")}</strong></legend>
     @for(var value : late ? List.of("1", "free", "") : List.of("1", ""))
       !{var key = "move.who." + (value.isEmpty() ? "studio" : value.equals("free") ? "excused" : late ? "late" : "member");}

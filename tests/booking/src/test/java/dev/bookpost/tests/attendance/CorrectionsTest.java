@@ -90,7 +90,7 @@ class CorrectionsTest extends ClockFixture {
     void after_seven_days_both_corrections_are_refused_and_keep_what_was_typed() {
         book(ann, yoga, 14);
         passTo(TestStudio.at(15 + WEEK).minusSeconds(1));
-        assertThat(DESK.page(list)).contains("Add as present", "This class " + DID_NOT_TAKE_PLACE);
+        assertThat(DESK.page(list)).contains("Add as present", "Record that it " + DID_NOT_TAKE_PLACE);
         passTo(TestStudio.at(15 + WEEK));
 
         assertThat(DESK.page(list)).doesNotContain("Add as present", DID_NOT_TAKE_PLACE);

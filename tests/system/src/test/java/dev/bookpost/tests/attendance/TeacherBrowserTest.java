@@ -24,6 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import com.zaxxer.hikari.HikariDataSource;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
+
 /**
  * A teacher without a front desk does the register after class, takes a call and runs a workshop, on a phone. Every page is checked
  * for accessibility. With {@code -Dpictures=FOLDER} it saves the pages and emails.
@@ -38,7 +42,8 @@ class TeacherBrowserTest {
     @AutoClose
     private final Inbox inbox = new Inbox();
 
-    private Texts texts;
+    private String database;
+private Texts texts;
     private Client visitor;
     private Client teacher;
     private Client member;
@@ -51,7 +56,8 @@ class TeacherBrowserTest {
     void a_week_without_a_front_desk(String language) throws IOException {
         texts = new Texts(Locale.of(language));
         clock.now = Program.at(6);
-        try (Bookpost service = Program.start(TestDatabase.create("teacher_" + language), inbox, clock, settings -> {
+        database = TestDatabase.create("teacher_" + language);
+try (Bookpost service = Program.start(database, inbox, clock, settings -> {
             settings.throttleFactor = 100;
             settings.requireConfirmedEmail = false;
             settings.adminEmail = new EmailAddress("teacher@studio.example");
@@ -70,6 +76,7 @@ class TeacherBrowserTest {
 
     private void setUp(String language) {
         teacher = signIn("teacher@studio.example");
+        teacher.get("/api/resources").json().findValuesAsText("id").forEach(sample -> teacher.send("DELETE", "/api/resources/" + sample, "").expect(204));
         teacher.send(
                         "PATCH",
                         "/api/studio",
@@ -88,7 +95,7 @@ class TeacherBrowserTest {
         teacher.post("/api/members/" + memberId + "/passes", "{'visits': 10}").expect(201);
         page = new Chromium(390, true)
                 .as(teacher)
-                .open(visitor, "/studio/day?language=" + (language.equals("en") ? "ko" : "en"));
+                .open(visitor, "/studio/passes?language=" + (language.equals("en") ? "ko" : "en"));
         page.press(new Texts(Locale.of(language.equals("en") ? "ko" : "en")).get("nav.more"));
     }
 
@@ -126,6 +133,8 @@ class TeacherBrowserTest {
         page.press(texts.get("move.who.late")).press("10:00");
         assertThat(page.text()).contains(texts.get("attendance.movedLate"));
         saveEmail("moved", texts.get("remark.moved.late"));
+        page.open(visitor, "/resources/" + yoga + "/book?minutes=60&move=" + booking + "&start=" + Program.at(3 * 24 + 16));
+        shows("move-confirm", "move.who");
     }
 
     private void cancelJustTooLate() throws IOException {
@@ -150,7 +159,7 @@ class TeacherBrowserTest {
         shows("held-timetable", "move.held");
         page.press(texts.get("move.held"));
         shows("held", "move.held.text");
-        assertThat(page.press(texts.get("move.button")).text()).contains("08:00 – 09:00");
+        assertThat(page.press(texts.get("move.button")).text()).contains(texts.get("span", "08:00", "09:00"));
 
         String room = teacher.post("/api/resources", "{'names': {'en': 'Massage', 'ko': '마사지'}}")
                 .expect(201)
@@ -202,7 +211,11 @@ class TeacherBrowserTest {
         member.send("DELETE", "/api/sessions/current", "");
         page.expecting(401).press("08:00");
         shows("signed-out-book", "fault.signedOut");
+        try (HikariDataSource pool = TestDatabase.pool(database)) {
+            DSL.using(pool, SQLDialect.POSTGRES).execute("update email_outbox set dead = true, reason = 'REFUSED', due_at = now()");
+        }
         page.as(teacher).open(visitor, "/studio/members/" + memberId);
+        shows("member", "members.mail.failed");
         teacher.send("DELETE", "/api/sessions/current", "");
         page.press(texts.get("settings.save"));
         shows("signed-out", "fault.signedOut");
