@@ -44,12 +44,7 @@ public record BookingEmails(BookingFacts facts) {
         }
         sentences.addAll(remarks.releasedTime(booking, policy.resource()));
         if (booking.state().isLive()) {
-            String calledOff =
-                    policy.resource().rules().isClosed(booking.slot()) ? "booking.CLOSED" : "booking.DROPPED";
-            sentences.addAll(
-                    policy.resource().isCalledOff(booking.slot()) && !ChangePolicy.isAttended(booking)
-                            ? List.of(texts.get(calledOff))
-                            : remarks.teachers(policy.resource(), List.of(booking.slot())));
+            sentences.addAll(teacherUnlessCalledOff(policy, remarks));
             if (booking.details().seriesId() != null) {
                 facts.mark(booking.id(), Mark.EMAILED_SEPARATELY);
             }
@@ -91,6 +86,14 @@ public record BookingEmails(BookingFacts facts) {
         sentences.addAll(remarks.cost(List.of(booking), resource, now));
         sentences.addAll(remarks.deadline(resource, List.of(booking), now));
         send(email, policy, wordsFor(email, policy, texts), sentences);
+    }
+
+    private static List<String> teacherUnlessCalledOff(ChangePolicy policy, Remarks remarks) {
+        Resource resource = policy.resource();
+        Slot slot = policy.booking().slot();
+        return resource.isCalledOff(slot) && !ChangePolicy.isAttended(policy.booking())
+                ? List.of(remarks.texts().get(resource.rules().isClosed(slot) ? "booking.CLOSED" : "booking.DROPPED"))
+                : remarks.teachers(resource, List.of(slot));
     }
 
     private static String whoMoved(ChangePolicy policy) {

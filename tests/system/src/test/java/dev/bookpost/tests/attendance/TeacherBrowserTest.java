@@ -2,6 +2,7 @@ package dev.bookpost.tests.attendance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -19,14 +20,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import com.zaxxer.hikari.HikariDataSource;
-import org.jooq.SQLDialect;
-import org.jooq.impl.DSL;
 
 /**
  * A teacher without a front desk does the register after class, takes a call and runs a workshop, on a phone. Every page is checked
@@ -43,7 +42,7 @@ class TeacherBrowserTest {
     private final Inbox inbox = new Inbox();
 
     private String database;
-private Texts texts;
+    private Texts texts;
     private Client visitor;
     private Client teacher;
     private Client member;
@@ -57,7 +56,7 @@ private Texts texts;
         texts = new Texts(Locale.of(language));
         clock.now = Program.at(6);
         database = TestDatabase.create("teacher_" + language);
-try (Bookpost service = Program.start(database, inbox, clock, settings -> {
+        try (Bookpost service = Program.start(database, inbox, clock, settings -> {
             settings.throttleFactor = 100;
             settings.requireConfirmedEmail = false;
             settings.adminEmail = new EmailAddress("teacher@studio.example");
@@ -76,7 +75,11 @@ try (Bookpost service = Program.start(database, inbox, clock, settings -> {
 
     private void setUp(String language) {
         teacher = signIn("teacher@studio.example");
-        teacher.get("/api/resources").json().findValuesAsText("id").forEach(sample -> teacher.send("DELETE", "/api/resources/" + sample, "").expect(204));
+        teacher.get("/api/resources")
+                .json()
+                .findValuesAsText("id")
+                .forEach(sample ->
+                        teacher.send("DELETE", "/api/resources/" + sample, "").expect(204));
         teacher.send(
                         "PATCH",
                         "/api/studio",
@@ -133,7 +136,9 @@ try (Bookpost service = Program.start(database, inbox, clock, settings -> {
         page.press(texts.get("move.who.late")).press("10:00");
         assertThat(page.text()).contains(texts.get("attendance.movedLate"));
         saveEmail("moved", texts.get("remark.moved.late"));
-        page.open(visitor, "/resources/" + yoga + "/book?minutes=60&move=" + booking + "&start=" + Program.at(3 * 24 + 16));
+        page.open(
+                visitor,
+                "/resources/" + yoga + "/book?minutes=60&move=" + booking + "&start=" + Program.at(3 * 24 + 16));
         shows("move-confirm", "move.who");
     }
 
@@ -212,7 +217,8 @@ try (Bookpost service = Program.start(database, inbox, clock, settings -> {
         page.expecting(401).press("08:00");
         shows("signed-out-book", "fault.signedOut");
         try (HikariDataSource pool = TestDatabase.pool(database)) {
-            DSL.using(pool, SQLDialect.POSTGRES).execute("update email_outbox set dead = true, reason = 'REFUSED', due_at = now()");
+            DSL.using(pool, SQLDialect.POSTGRES)
+                    .execute("update email_outbox set dead = true, reason = 'REFUSED', due_at = now()");
         }
         page.as(teacher).open(visitor, "/studio/members/" + memberId);
         shows("member", "members.mail.failed");
