@@ -143,7 +143,7 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
         switch (database.kind()) {
             case POSTGRESQL -> PostgresWriteCheck.run(dataSource, schema);
             case MYSQL, MARIADB ->
-                MysqlWriteCheck.run(dataSource, migrations(dataSource, database).qualifiedTables());
+                MysqlWriteCheck.run(dataSource, migrations(dataSource, database).qualifiedTables(), store(database));
             case H2 -> {}
         }
     }

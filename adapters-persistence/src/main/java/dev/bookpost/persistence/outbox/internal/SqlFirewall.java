@@ -20,7 +20,8 @@ public final class SqlFirewall {
     private static final String DRUID_ADVICE = "Druid's wall filter rejects the outbox's SQL. Set"
             + " spring.datasource.druid.filter.wall.enabled=true, without which Druid ignores the following. Under"
             + " spring.datasource.druid.filter.wall.config, or in your WallConfig, set strict-syntax-check=false,"
-            + " none-base-statement-allow=true, comment-allow=true and condition-and-alway-false-allow=true. On PostgreSQL, also set"
+            + " none-base-statement-allow=true, comment-allow=true, condition-and-alway-true-allow=true and"
+            + " condition-and-alway-false-allow=true. On PostgreSQL, also set"
             + " multi-statement-allow=true and function-check=false. See docs/spring.md#druids-wall-filter.";
     private static final String OTHER_ADVICE =
             "A SQL parser or firewall rejects the outbox's SQL. Allow the statements of this"

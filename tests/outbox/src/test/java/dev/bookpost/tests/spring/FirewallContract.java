@@ -88,6 +88,7 @@ public abstract class FirewallContract {
         pool.setFilters("stat,wall");
         pool.init();
         WallConfig config = wallOf(pool).getConfig();
+        config.setConditionAndAlwayTrueAllow(false); // the default of Druid 1.2.20
         new Binder(new MapConfigurationPropertySource(settings)).bind("", Bindable.ofInstance(config));
         return pool;
     }

@@ -1,5 +1,10 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
+import org.jooq.exception.DataAccessException;
+import java.util.UUID;
+import java.util.Set;
+import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import dev.bookpost.persistence.outbox.internal.SqlFirewall;
 import java.sql.ResultSet;
@@ -14,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds privileges, settings and firewalls that would stop sending or cleanup on MySQL and MariaDB, by trying writes that match no
- * row. It uses plain JDBC, so that a start does not wait for jOOQ to load.
+ * row, and then the dispatcher's own claim.
  */
 @NullMarked
 public final class MysqlWriteCheck {
@@ -25,10 +30,27 @@ public final class MysqlWriteCheck {
     private static final Map<Integer, String> FIXES =
             Map.of(1142, GRANT, 1143, GRANT, 1665, "Set binlog_format to ROW or MIXED");
 
+    private static final ClaimLimits ONLY_SMALL = new ClaimLimits() {
+        @Override
+        public Set<UUID> skippedIds() {
+            return Set.of();
+        }
+
+        @Override
+        public int maxBytes() {
+            return Integer.MAX_VALUE;
+        }
+
+        @Override
+        public Admission admit(UUID id, long bytes) {
+            return Admission.LATER;
+        }
+    };
+
     private MysqlWriteCheck() {}
 
     /** Takes the tables' qualified names, that of the emails first, and throws an {@link IllegalStateException} that names what to change. */
-    public static void run(DataSource database, List<String> tables) {
+    public static void run(DataSource database, List<String> tables, OutboxStore store) {
         try {
             OwnConnections.call(database, connection -> {
                 try (ReadCommitted transaction = new ReadCommitted(connection, false);
@@ -43,6 +65,10 @@ public final class MysqlWriteCheck {
                     return true;
                 }
             });
+            // It gives no email a lease, so the dispatcher still finds them all.
+            store.call(outbox -> outbox.within(ONLY_SMALL).lockDue(1));
+        } catch (DataAccessException e) {
+            SqlFirewall.failIfRejected(e);
         } catch (SQLException e) {
             SqlFirewall.failIfRejected(e);
             if (FIXES.containsKey(e.getErrorCode())) {
