@@ -1,5 +1,6 @@
 package dev.bookpost.spring;
 
+import org.springframework.util.ClassUtils;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailServerSource;
 import dev.bookpost.spring.internal.config.Switch;
@@ -15,6 +16,8 @@ import org.springframework.context.SmartLifecycle;
 /** Starts sending once all beans exist, and stops after the web server but before the data source closes. */
 @NullMarked
 final class OutboxLifecycle implements SmartLifecycle, ApplicationListener<ApplicationStartedEvent> {
+
+    private static final String POOL_LIFECYCLE = "org.springframework.boot.jdbc.HikariCheckpointRestoreLifecycle";
 
     private final JdbcMailOutbox outbox;
     private final Duration shutdownWait;
@@ -73,8 +76,15 @@ final class OutboxLifecycle implements SmartLifecycle, ApplicationListener<Appli
         return outbox.isRunning();
     }
 
+    /**
+     * Around a checkpoint, Spring Boot suspends and resumes the pool in phase 0, and sending needs it on both sides. Otherwise this stays
+     * in that phase, so that it also sends what the application's own lifecycle beans enqueue when they stop.
+     */
     @Override
     public int getPhase() {
-        return 0;
+        ClassLoader loader = context.getClassLoader();
+        boolean suspendsPool = ClassUtils.isPresent(POOL_LIFECYCLE, loader)
+                && context.getBeanNamesForType(ClassUtils.resolveClassName(POOL_LIFECYCLE, loader), false, false).length > 0;
+        return suspendsPool ? 1 : 0;
     }
 }
