@@ -79,6 +79,7 @@
       <groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId><version>2.13.0</version><scope>test</scope>
       <exclusions><exclusion><groupId>jakarta.transaction</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>org.apache.tomcat</groupId><artifactId>tomcat-dbcp</artifactId><version>10.1.48</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.tomcat</groupId><artifactId>tomcat-jdbc</artifactId><version>10.1.48</version><scope>test</scope></dependency>
     <dependency>
       <groupId>net.ttddyy.observation</groupId><artifactId>datasource-micrometer</artifactId><version>1.1.2</version><scope>test</scope>

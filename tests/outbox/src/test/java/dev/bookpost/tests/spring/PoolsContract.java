@@ -1,5 +1,8 @@
 package dev.bookpost.tests.spring;
 
+import org.springframework.jdbc.support.JdbcUtils;
+import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -37,11 +40,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Tag("slow")
 public abstract class PoolsContract {
 
-    private static final int SIZE = 8;
+    private static final int SIZE = TestPool.SIZE;
     private static final int THREADS = 12;
-
-    /** No test may pass by a timeout. */
-    private static final Duration WAIT = Eventually.LONGEST.plusSeconds(10);
 
     enum Kind {
         HIKARI(0),
@@ -49,7 +49,8 @@ public abstract class PoolsContract {
         DRUID(1),
         DBCP(1),
         TOMCAT(1),
-        TOMCAT_BEHIND_THE_LAZY_PROXY(1);
+        TOMCAT_BEHIND_THE_LAZY_PROXY(1),
+        TOMCAT_JNDI(1);
 
         private final int reserved;
 
@@ -58,74 +59,26 @@ public abstract class PoolsContract {
         }
     }
 
-    /** @param settings those that JDBC lets another library change, and the size */
-    private record Pool(DataSource source, Supplier<List<?>> settings, AutoCloseable closer) implements AutoCloseable {
-
-        Pool behindLazyProxy() {
-            return new Pool(new LazyConnectionDataSourceProxy(source), settings, closer);
-        }
-
-        @Override
-        public void close() {
-            assertThatCode(closer::close).doesNotThrowAnyException();
-        }
-    }
-
     private final FakeGateway gateway = new FakeGateway();
 
     protected abstract String createDatabase();
 
-    private static Pool open(Kind kind, String url) throws SQLException {
+    private static TestPool open(Kind kind, String url) {
         return switch (kind) {
-            case HIKARI -> hikari(url);
-            case HIKARI_BEHIND_THE_LAZY_PROXY -> hikari(url).behindLazyProxy();
-            case DRUID -> druid(url);
-            case DBCP -> dbcp(url);
-            case TOMCAT -> tomcat(url);
-            case TOMCAT_BEHIND_THE_LAZY_PROXY -> tomcat(url).behindLazyProxy();
+            case HIKARI -> TestPool.hikari(url);
+            case HIKARI_BEHIND_THE_LAZY_PROXY -> TestPool.hikari(url).behindLazyProxy();
+            case DRUID -> TestPool.druid(url);
+            case DBCP -> TestPool.dbcp(url, "org.apache.commons.dbcp2");
+            case TOMCAT -> TestPool.tomcat(url);
+            case TOMCAT_BEHIND_THE_LAZY_PROXY -> TestPool.tomcat(url).behindLazyProxy();
+            case TOMCAT_JNDI -> TestPool.dbcp(url, "org.apache.tomcat.dbcp.dbcp2");
         };
-    }
-
-    private static Pool hikari(String url) {
-        HikariDataSource pool = Jdbc.pool(url, SIZE);
-        pool.setConnectionTimeout(WAIT.toMillis());
-        return new Pool(pool, () -> List.of(pool.getConnectionTimeout(), pool.getMaximumPoolSize()), pool);
-    }
-
-    private static Pool druid(String url) {
-        DruidDataSource pool = new DruidDataSource();
-        pool.setUrl(url);
-        pool.setMaxActive(SIZE);
-        pool.setMaxWait(WAIT.toMillis());
-        pool.setTestWhileIdle(false);
-        return new Pool(pool, () -> List.of(pool.getMaxWait(), pool.getLoginTimeout(), pool.getMaxActive()), pool);
-    }
-
-    private static Pool dbcp(String url) {
-        BasicDataSource pool = new BasicDataSource();
-        pool.setUrl(url);
-        pool.setMaxTotal(SIZE);
-        pool.setMaxWait(WAIT);
-        return new Pool(pool, () -> List.of(pool.getMaxWaitDuration(), pool.getMaxTotal()), pool);
-    }
-
-    /** This pool does not reset a connection that is returned, so it shows whatever the outbox leaves behind. */
-    private static Pool tomcat(String url) throws SQLException {
-        var pool = new org.apache.tomcat.jdbc.pool.DataSource();
-        pool.setUrl(url);
-        pool.setDriverClassName(DriverManager.getDriver(url).getClass().getName());
-        pool.setInitialSize(0);
-        pool.setMinIdle(0);
-        pool.setMaxIdle(SIZE);
-        pool.setMaxActive(SIZE);
-        pool.setMaxWait((int) WAIT.toMillis());
-        return new Pool(pool, () -> List.of(pool.getMaxWait(), pool.getMaxActive()), () -> pool.close(true));
     }
 
     @ParameterizedTest
     @EnumSource
     void emails_are_sent_from_any_transaction_and_from_a_full_pool_whose_settings_stay(Kind kind) throws SQLException {
-        try (Pool pool = open(kind, createDatabase())) {
+        try (TestPool pool = open(kind, createDatabase())) {
             Set<String> connectionsBefore = settingsOfConnections(pool.source());
             List<?> before = pool.settings().get();
 
@@ -146,6 +99,107 @@ public abstract class PoolsContract {
         }
     }
 
+    /** HikariCP never takes a connection back. */
+    @ParameterizedTest
+    @EnumSource(names = {"DRUID", "DBCP", "TOMCAT", "TOMCAT_JNDI"})
+    void emails_are_sent_after_an_idle_pool_has_reclaimed_connections(Kind kind) throws SQLException {
+        try (TestPool pool = open(kind, createDatabase())) {
+            pool.reclaimAfterSeconds().accept(300);
+            try (ConfigurableApplicationContext context = StarterContract.run(pool.source(), gateway)) {
+                context.getBean(JdbcMailOutbox.class).close();
+                pool.source().getConnection();
+                pool.source().getConnection();
+
+                pool.reclaimAfterSeconds().accept(1);
+                Eventually.until(() -> pool.inUse().getAsInt() <= 1); // it has taken those two back
+
+                awaitSpare(pool, kind);
+                pool.reclaimAfterSeconds().accept(300); // or a slow machine would lose the requests' connections
+                awaitSpare(pool, kind);
+                assertSendsFromAFullPool(context, kind);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = ".*LAZY_PROXY")
+    void emails_are_sent_after_every_connection_was_killed(Kind kind) throws SQLException {
+        String url = createDatabase();
+        try (TestPool pool = open(kind, url);
+                ConfigurableApplicationContext context = StarterContract.run(pool.source(), gateway);
+                LogRecorder log = new LogRecorder("dev.bookpost.spring.OutboxConnections")) {
+            pool.validateOnBorrow().run();
+            context.getBean(JdbcMailOutbox.class).close();
+            assertSendsFromAFullPool(context, kind); // so that HikariCP's spares are open
+
+            killConnections(url);
+
+            if (pool.source() instanceof HikariDataSource hikari) {
+                hikari.getHikariPoolMXBean().softEvictConnections(); // it would notice only after half a second
+            } else {
+                Eventually.until(() -> log.messages().stream().anyMatch(line -> line.contains("has been replaced")));
+                // That one may have been borrowed during the killing, and killed too.
+                readOnly(context).executeWithoutResult(status -> context.getBean(JdbcMailOutbox.class).stats());
+            }
+            assertSendsFromAFullPool(context, kind);
+        }
+    }
+
+    /** As a {@code @RefreshScope} bean is, when the password has changed. */
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = ".*LAZY_PROXY")
+    void emails_are_sent_after_the_pool_was_replaced(Kind kind) {
+        try (RotatingLogin login = new RotatingLogin(createDatabase());
+                RefreshedPool refreshed = new RefreshedPool(() -> open(kind, login.url()));
+                ConfigurableApplicationContext context = StarterContract.run(refreshed.proxy(), gateway)) {
+            context.getBean(JdbcMailOutbox.class).close();
+            login.changePassword();
+
+            TestPool next = refreshed.refresh();
+
+            awaitSpare(next, kind);
+            assertSendsFromAFullPool(context, kind);
+        }
+    }
+
+    /** The dispatcher must be stopped, so that a connection in use can only be the spare. */
+    private static void awaitSpare(TestPool pool, Kind kind) {
+        Eventually.until(() -> pool.inUse().getAsInt() == kind.reserved);
+    }
+
+    private static TransactionTemplate readOnly(ConfigurableApplicationContext context) {
+        TransactionTemplate readOnly =
+                new TransactionTemplate(new DataSourceTransactionManager(context.getBean(DataSource.class)));
+        readOnly.setReadOnly(true);
+        return readOnly;
+    }
+
+    private void assertSendsFromAFullPool(ConfigurableApplicationContext context, Kind kind) {
+        TransactionTemplate readOnly = readOnly(context);
+        Runnable send = sendOnceFull(context.getBean(JavaMailSender.class), SIZE - kind.reserved);
+
+        runAtOnce(() -> readOnly.executeWithoutResult(status -> send.run()));
+
+        assertThat(context.getBean(JdbcMailOutbox.class).sendDue()).isEqualTo(THREADS);
+    }
+
+    private static void killConnections(String url) throws SQLException {
+        try (Connection admin = DriverManager.getConnection(url)) {
+            if (url.startsWith("jdbc:postgresql")) {
+                Jdbc.query(admin, """
+                        select pg_terminate_backend(pid, 50000) from pg_stat_activity
+                        where datname = current_database() and pid <> pg_backend_pid()""");
+            } else if (url.startsWith("jdbc:h2")) {
+                Jdbc.query(admin, "select abort_session(session_id) from information_schema.sessions where session_id <> session_id()");
+            } else {
+                String others = "information_schema.processlist where db = database() and id <> connection_id()";
+                for (String id : Jdbc.query(admin, "select id from " + others)) {
+                    Jdbc.query(admin, "kill " + id);
+                }
+            }
+        }
+    }
+
     private static void sendFromTransactions(DataSource pool, JavaMailSender sender) {
         TransactionTemplate transaction = new TransactionTemplate(new DataSourceTransactionManager(pool));
         transaction.executeWithoutResult(status -> {
@@ -159,15 +213,22 @@ public abstract class PoolsContract {
 
     /** Outside a transaction, Spring does not know that such a callback holds a connection. */
     private static void sendFromRowCallbacks(DataSource pool, JavaMailSender sender, int available) {
+        Runnable send = sendOnceFull(sender, available);
+        runAtOnce(() -> new JdbcTemplate(pool).query("select 1", (RowCallbackHandler) row -> send.run()));
+    }
+
+    private static Runnable sendOnceFull(JavaMailSender sender, int available) {
         CountDownLatch poolIsFull = new CountDownLatch(available);
-        RowCallbackHandler send = row -> {
+        return () -> {
             poolIsFull.countDown();
             Eventually.until(() -> poolIsFull.getCount() == 0);
             sender.send(SpringHost.message("row@mail.example"));
         };
+    }
+
+    private static void runAtOnce(Runnable request) {
         List<CompletableFuture<Void>> requests = Stream.generate(() -> CompletableFuture.runAsync(
-                        () -> new JdbcTemplate(pool).query("select 1", send),
-                        task -> Thread.ofPlatform().daemon().start(task)))
+                        request, task -> Thread.ofPlatform().daemon().start(task)))
                 .limit(THREADS)
                 .toList();
         Eventually.until(() -> requests.stream().allMatch(CompletableFuture::isDone));
@@ -178,18 +239,19 @@ public abstract class PoolsContract {
     private static Set<String> settingsOfConnections(DataSource pool) throws SQLException {
         List<Connection> held = new ArrayList<>();
         Set<String> settings = new HashSet<>();
-        while (held.size() < SIZE) {
-            Connection connection = pool.getConnection();
-            held.add(connection);
-            settings.add("timeout %d, auto-commit %s, read-only %s, isolation %d"
-                    .formatted(
-                            connection.getNetworkTimeout(),
-                            connection.getAutoCommit(),
-                            connection.isReadOnly(),
-                            connection.getTransactionIsolation()));
-        }
-        for (Connection connection : held) {
-            connection.close();
+        try {
+            while (held.size() < SIZE) {
+                Connection connection = pool.getConnection();
+                held.add(connection);
+                settings.add("timeout %d, auto-commit %s, read-only %s, isolation %d"
+                        .formatted(
+                                connection.getNetworkTimeout(),
+                                connection.getAutoCommit(),
+                                connection.isReadOnly(),
+                                connection.getTransactionIsolation()));
+            }
+        } finally {
+            held.forEach(JdbcUtils::closeConnection);
         }
         return settings;
     }

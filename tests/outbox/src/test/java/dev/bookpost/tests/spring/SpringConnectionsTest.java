@@ -1,5 +1,6 @@
 package dev.bookpost.tests.spring;
 
+import org.springframework.boot.jdbc.HikariCheckpointRestoreLifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -313,6 +314,59 @@ class SpringConnectionsTest extends SpringHost {
         }
 
         assertThat(tenantDatabase.count("bookpost.email")).isEqualTo(3);
+    }
+
+    /** MyBatis-Plus's router unwraps to the thread's pool. Others unwrap to their default, or to nothing. */
+    @ParameterizedTest
+    @ValueSource(strings = {"routed pool", "default pool", "nothing"})
+    void with_any_router_a_read_only_transaction_leaves_the_email_with_its_tenant(String unwrapsTo) {
+        Sql tenantDatabase = Sql.emptyDatabase();
+        HikariDataSource tenant = pool(tenantDatabase.url(), 2);
+        MailOutbox.builder(tenant).build().close();
+        DataSource router = new DelegatingDataSource(pool) {
+            @Override
+            public DataSource getTargetDataSource() {
+                return ROUTE.get() != null && unwrapsTo.equals("routed pool") ? tenant : pool;
+            }
+
+            @Override
+            public Connection getConnection() throws SQLException {
+                return (ROUTE.get() == null ? pool : tenant).getConnection();
+            }
+        };
+        DataSource routed = unwrapsTo.equals("nothing") ? opaque(router) : router;
+        start(routed, beans -> {}, "bookpost.outbox.dispatch=false");
+
+        transaction(routed, true).executeWithoutResult(status -> send());
+        ROUTE.set("tenant");
+        try {
+            transaction(routed, true).executeWithoutResult(status -> send());
+        } finally {
+            ROUTE.remove();
+        }
+
+        assertThat(tenantDatabase.count("bookpost.email")).isOne();
+        assertThat(outbox.sendDue()).isOne();
+    }
+
+    /** That is what a checkpoint and a restore do. Spring Boot registers the pool's lifecycle after ours. */
+    @Test
+    void sending_resumes_after_a_pool_that_was_suspended() {
+        HikariDataSource suspended = pool(DATABASE_URL, 3);
+        suspended.setAllowPoolSuspension(true);
+        start(suspended, beans -> beans.addBeanFactoryPostProcessor(factory -> beans.registerBean(
+                HikariCheckpointRestoreLifecycle.class, () -> new HikariCheckpointRestoreLifecycle(suspended, beans))));
+        context.stop();
+
+        Thread restore = Thread.ofPlatform().daemon().start(context::start);
+        try {
+            Eventually.until(() -> !restore.isAlive());
+        } finally {
+            suspended.getHikariPoolMXBean().resumePool();
+        }
+
+        send();
+        assertThat(awaitAccepted(1)).hasSize(1);
     }
 
     @Test

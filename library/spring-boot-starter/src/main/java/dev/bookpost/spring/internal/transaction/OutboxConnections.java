@@ -19,7 +19,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
-import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -97,29 +96,19 @@ public final class OutboxConnections implements AutoCloseable {
     Connection getConnection() throws SQLException {
         DataSource target = primaryOrCallersTarget();
         Connection connection = borrow(target);
-        if (!sendsFromPrimaryOnly || urlsOf(target).contains(urlOf(connection))) {
+        if (!sendsFromPrimaryOnly || urlsOf(target).contains(Wrappers.urlOf(connection))) {
             return connection;
         }
         connection.close();
         return OwnConnections.onNewThread(() -> {
             Connection unrouted = borrow(target);
-            urlsOf(target).add(urlOf(unrouted)); // which also makes a lazy proxy choose its database on this thread
+            urlsOf(target).add(Wrappers.urlOf(unrouted)); // which also makes a lazy proxy choose its database on this thread
             return unrouted;
         });
     }
 
-    /** Closes the connection if that fails. */
-    private static String urlOf(Connection connection) throws SQLException {
-        try {
-            return connection.getMetaData().getURL();
-        } catch (SQLException | RuntimeException e) {
-            JdbcUtils.closeConnection(connection);
-            throw e;
-        }
-    }
-
-    private DataSource primaryOrCallersTarget() {
-        return routes && !sendsFromPrimaryOnly ? callersWritableTarget() : primary();
+    private DataSource primaryOrCallersTarget() throws SQLException {
+        return routes && !sendsFromPrimaryOnly ? Wrappers.asWritable(() -> Wrappers.routedTarget(application)) : primary();
     }
 
     private Connection borrow(DataSource target) throws SQLException {
@@ -131,17 +120,13 @@ public final class OutboxConnections implements AutoCloseable {
         if (spares == null || wouldEnlist) {
             return target.getConnection();
         }
-        return mayHoldConnection ? spares.getSpare(target) : spares.getPooledOrSpare(target);
-    }
-
-    private DataSource callersWritableTarget() {
-        boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
-        TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
-        try {
-            return Wrappers.routedTarget(application);
-        } finally {
-            TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
+        if (!mayHoldConnection) {
+            return spares.getPooledOrSpare(target);
         }
+        // Spring's router has already chosen the target.
+        return sendsFromPrimaryOnly || routes
+                ? spares.getSecond(target)
+                : spares.getSecondOnSameRoute(target, new ThreadConnection(application));
     }
 
     /** Routing depends on the state of the calling thread, so a new thread is asked. */

@@ -1,5 +1,7 @@
 package dev.bookpost.spring.internal.transaction;
 
+import java.sql.SQLException;
+import java.sql.Connection;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import java.util.Properties;
@@ -25,6 +27,19 @@ class PoolCopy extends HikariDataSource {
                 : new PoolCopy(original);
         original.copyStateTo(copy);
         return copy;
+    }
+
+    /** HikariCP does not test a connection that was used in the last half second. */
+    @Override
+    public Connection getConnection() throws SQLException {
+        for (int i = 0; i < getMaximumPoolSize(); i++) {
+            Connection connection = super.getConnection();
+            if (ReservedConnection.isAlive(connection)) {
+                return connection;
+            }
+            evictConnection(connection);
+        }
+        return super.getConnection();
     }
 
     @Override

@@ -1,19 +1,27 @@
 package dev.bookpost.spring.internal.transaction;
 
-import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connections for threads that may already hold one of the application's. If all of them waited for a second one from the
  * same pool, none would ever get it. This class needs HikariCP.
+ *
+ * <p>A spare is used only while it is alive, and leads to the database that the outbox would use without it. Otherwise the
+ * application's pool is asked, for a limited time. So the pool behind a data source is looked up at each use: a refresh can replace
+ * it, and a router can choose another.
  */
 @NullMarked
 final class SparePools implements AutoCloseable {
@@ -24,18 +32,91 @@ final class SparePools implements AutoCloseable {
     private final Semaphore races = new Semaphore(32, true);
 
     private final int size;
-    private final Map<DataSource, HikariDataSource> spares = new ConcurrentHashMap<>();
+    private final Duration longestWait;
+    private final Map<HikariDataSource, HikariDataSource> copies = new ConcurrentHashMap<>();
+    private final Map<DataSource, ReservedConnection> reserved = new ConcurrentHashMap<>();
+    private volatile boolean closed;
 
     SparePools(int size) {
+        this(size, Duration.ofSeconds(30));
+    }
+
+    /** The wait applies to other pools than HikariCP, which by default can wait forever. */
+    SparePools(int size, Duration longestWait) {
         this.size = size;
+        this.longestWait = longestWait;
     }
 
     void prepare(DataSource dataSource) {
-        spareFor(dataSource);
+        if (spareFor(dataSource) instanceof ReservedConnection connection) {
+            connection.awaitFirstCheck();
+        }
     }
 
-    Connection getSpare(DataSource dataSource) throws SQLException {
-        return spareFor(dataSource).getConnection();
+    /** For a thread whose transaction or entity manager may hold a connection. It leads where a thread without a route would get to. */
+    Connection getSecond(DataSource dataSource) throws SQLException {
+        return KnownPools.isKnown(Wrappers.poolBehind(dataSource))
+                ? getSecondOfPool(dataSource)
+                : OwnConnections.onNewThread(() -> spareFor(dataSource)).getConnection(); // which no router follows
+    }
+
+    /**
+     * Like {@link #getSecond}, but it keeps this thread's route. An unknown data source may be a router, which shows by the URL of
+     * the connection that the thread holds. If it holds none yet, only a spare of the pool that it unwraps to is known to be right.
+     */
+    Connection getSecondOnSameRoute(DataSource dataSource, ThreadConnection thread) throws SQLException {
+        if (KnownPools.isKnown(Wrappers.poolBehind(dataSource))) {
+            return getSecondOfPool(dataSource);
+        }
+        Optional<String> held = thread.url();
+        return Wrappers.asWritable(() -> {
+            DataSource spares = spareFor(dataSource);
+            if (held.isPresent() || spares instanceof HikariDataSource) {
+                Connection spare = spares.getConnection();
+                String url = Wrappers.urlOf(spare);
+                if (held.orElse(url).equals(url)) {
+                    return spare;
+                }
+                spare.close();
+            }
+            return borrowWithinLimit(dataSource);
+        });
+    }
+
+    private Connection getSecondOfPool(DataSource dataSource) throws SQLException {
+        try {
+            return spareFor(dataSource).getConnection();
+        } catch (SQLException noSpare) { // for example, the database is at its limit of connections
+            if (KnownPools.hasIdleConnection(Wrappers.poolBehind(dataSource))) {
+                return dataSource.getConnection();
+            }
+            throw noSpare;
+        }
+    }
+
+    /** Borrows on this thread, for the sake of its route. JDBC has no timeout for that, but a waiting pool can be interrupted. */
+    private Connection borrowWithinLimit(DataSource dataSource) throws SQLException {
+        Thread borrower = Thread.currentThread();
+        CompletableFuture<Boolean> inTime =
+                new CompletableFuture<Boolean>().completeOnTimeout(false, longestWait.toNanos(), TimeUnit.NANOSECONDS);
+        CompletableFuture<Void> alarm = inTime.thenAccept(ended -> {
+            if (!ended) {
+                borrower.interrupt();
+            }
+        });
+        try {
+            Connection connection = dataSource.getConnection();
+            Wrappers.urlOf(connection); // makes a lazy proxy borrow now
+            return connection;
+        } catch (SQLException e) {
+            throw inTime.complete(true) ? e : ReservedConnection.timedOut(longestWait, e);
+        } finally {
+            inTime.complete(true);
+            alarm.join();
+            if (!inTime.join()) {
+                Thread.interrupted();
+            }
+        }
     }
 
     /**
@@ -45,17 +126,20 @@ final class SparePools implements AutoCloseable {
      * full, finishes with a spare, and returns its own.
      */
     Connection getPooledOrSpare(DataSource dataSource) throws SQLException {
-        DataSource pool = Wrappers.withoutLazyProxy(dataSource);
-        if (!FullPools.isFull(pool)) {
+        DataSource pool = Wrappers.poolBehind(dataSource);
+        if (!KnownPools.isFull(pool)) {
             return dataSource.getConnection();
         }
-        HikariDataSource spare = spareFor(pool);
+        DataSource spare = spareFor(dataSource);
+        Duration wait =
+                spare instanceof HikariDataSource copy ? Duration.ofMillis(copy.getConnectionTimeout()) : longestWait;
         try {
-            if (!races.tryAcquire(spare.getConnectionTimeout(), TimeUnit.MILLISECONDS)) {
-                return pool.getConnection();
+            if (!races.tryAcquire(wait.toNanos(), TimeUnit.NANOSECONDS)) {
+                return borrowWithinLimit(pool);
             }
             try {
-                return ConnectionRace.run(pool, spare);
+                // HikariCP gives up by itself, and its own error says more.
+                return ConnectionRace.run(pool, spare, spare instanceof ReservedConnection);
             } finally {
                 races.release();
             }
@@ -65,12 +149,36 @@ final class SparePools implements AutoCloseable {
         }
     }
 
-    private HikariDataSource spareFor(DataSource dataSource) {
-        return spares.computeIfAbsent(
-                Wrappers.withoutLazyProxy(dataSource),
-                pool -> Wrappers.unwrap(pool, HikariDataSource.class)
-                        .map(this::copyOf)
-                        .orElseGet(() -> setAsideFrom(pool)));
+    private DataSource spareFor(DataSource dataSource) {
+        DataSource pool = Wrappers.poolBehind(dataSource);
+        Optional<HikariDataSource> hikari = Wrappers.unwrap(pool, HikariDataSource.class);
+        if (closed) {
+            return pool;
+        }
+        if (hikari.isEmpty()) {
+            return reserved.computeIfAbsent(
+                    pool,
+                    unused -> new ReservedConnection(pool, longestWait, () -> followRefresh(dataSource, pool)).start());
+        }
+        copies.forEach((original, copy) -> {
+            if (original.isClosed() && copies.remove(original, copy)) {
+                copy.close();
+            }
+        });
+        return copies.computeIfAbsent(hikari.get(), this::copyOf);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // it is another pool even if it has the same settings
+    private void followRefresh(DataSource dataSource, DataSource pool) {
+        try {
+            if (Wrappers.poolBehind(dataSource) != pool) {
+                Optional.ofNullable(reserved.remove(pool)).ifPresent(ReservedConnection::close);
+                spareFor(dataSource);
+            }
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger("dev.bookpost.spring.OutboxConnections")
+                    .debug("Could not look up the current pool", e);
+        }
     }
 
     /** Opens connections only while they are needed. */
@@ -90,19 +198,10 @@ final class SparePools implements AutoCloseable {
         return pool;
     }
 
-    /** The settings of another kind of pool cannot be copied completely, so one of its connections is kept. */
-    private static HikariDataSource setAsideFrom(DataSource dataSource) {
-        HikariConfig config = new HikariConfig();
-        config.setPoolName("bookpost-spare");
-        config.setDataSource(new UnchangedPool(dataSource));
-        config.setMaximumPoolSize(1);
-
-        config.setInitializationFailTimeout(0); // connects at once, but also starts without the database
-        return new HikariDataSource(config);
-    }
-
     @Override
     public void close() {
-        spares.values().forEach(HikariDataSource::close);
+        closed = true;
+        copies.values().forEach(HikariDataSource::close);
+        reserved.values().forEach(ReservedConnection::close);
     }
 }

@@ -54,6 +54,14 @@ record ThreadConnection(DataSource dataSource) {
         }
     }
 
+    /** Returns where the bound connection leads, if there is one. */
+    Optional<String> url() throws SQLException {
+        return TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
+                        && holder.getConnectionHandle() != null
+                ? Optional.ofNullable(holder.getConnection().getMetaData().getURL())
+                : Optional.empty();
+    }
+
     /** Spring exposes this check only to subclasses. */
     private static final class JdbcTransactionCheck extends DataSourceTransactionManager {
 

@@ -1,5 +1,9 @@
 package dev.bookpost.spring.internal.transaction;
 
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.aop.scope.ScopedObject;
+import java.sql.Connection;
 import static java.util.Objects.requireNonNull;
 
 import java.lang.reflect.Method;
@@ -48,12 +52,44 @@ final class Wrappers {
                 : dataSource;
     }
 
-    /** Spring's lazy proxy only delays borrowing, so the connections of the pool behind it are the same. */
-    static DataSource withoutLazyProxy(DataSource dataSource) {
+    /**
+     * Looks behind the proxies that lend their pool's connections unchanged. Spring's lazy proxy only delays borrowing. A scoped proxy,
+     * as for {@code @RefreshScope}, leads to whichever pool is current.
+     */
+    static DataSource poolBehind(DataSource dataSource) {
+        if (dataSource instanceof ScopedObject scoped && scoped.getTargetObject() instanceof DataSource current) {
+            return poolBehind(current);
+        }
         return dataSource instanceof LazyConnectionDataSourceProxy proxy
                         && lenderOf(proxy) == LazyConnectionDataSourceProxy.class
-                ? requireNonNull(proxy.getTargetDataSource())
+                ? poolBehind(requireNonNull(proxy.getTargetDataSource()))
                 : dataSource;
+    }
+
+    /** Chooses a data source or borrows from one. */
+    interface Lookup<T> {
+        T get() throws SQLException;
+    }
+
+    /** Runs it as if this thread's transaction were not read-only, so that a router does not choose a replica. */
+    static <T> T asWritable(Lookup<T> lookup) throws SQLException {
+        boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
+        try {
+            return lookup.get();
+        } finally {
+            TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
+        }
+    }
+
+    /** Returns where the connection leads, and closes it if that fails. */
+    static String urlOf(Connection connection) throws SQLException {
+        try {
+            return connection.getMetaData().getURL();
+        } catch (SQLException | RuntimeException e) {
+            JdbcUtils.closeConnection(connection);
+            throw e;
+        }
     }
 
     /** Returns the class whose {@code getConnection} this data source runs. */

@@ -1,5 +1,10 @@
 package dev.bookpost.spring.internal.transaction;
 
+import dev.bookpost.tests.jdbc.Jdbc;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import java.time.Duration;
+import org.apache.commons.pool2.impl.GenericObjectPool;
+import org.apache.commons.dbcp2.BasicDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -61,7 +66,7 @@ class SparePoolsTest {
     @Test
     void a_call_that_gets_no_spare_keeps_its_place_in_the_pools_queue() throws Exception {
         fillThePool();
-        Connection onlySpare = spares.getSpare(pool);
+        Connection onlySpare = spares.getSecond(pool);
         try (onlySpare) {
             FutureTask<String> schema = readSchema(pool);
             Eventually.until(() -> waitingForPool() == 1);
@@ -74,7 +79,7 @@ class SparePoolsTest {
 
     @Test
     void a_call_that_gets_neither_fails_with_the_pools_own_error() throws SQLException {
-        Connection onlySpare = spares.getSpare(pool);
+        Connection onlySpare = spares.getSecond(pool);
         // This is the shortest that HikariCP allows. A pool that has started would notice it only after 30 seconds.
         pool.setConnectionTimeout(250);
         try (onlySpare) {
@@ -96,6 +101,83 @@ class SparePoolsTest {
             assertThat(call.get()).isEqualTo("PUBLIC");
         }
         Eventually.until(() -> waitingForPool() == 0);
+    }
+
+    @Test
+    void a_transaction_that_gets_no_spare_takes_an_idle_connection_of_the_pool() throws SQLException {
+        pool.getConnection().close();
+        pool.setConnectionTimeout(250);
+        Connection onlySpare = spares.getSecond(pool);
+        try (onlySpare) {
+            held = spares.getSecond(pool);
+
+            assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isOne();
+        }
+    }
+
+    /** With its defaults, it waits forever. */
+    private BasicDataSource dbcp(int size) {
+        BasicDataSource dbcp = new BasicDataSource();
+        dbcp.setUrl(pool.getJdbcUrl());
+        dbcp.setMaxTotal(size);
+        return dbcp;
+    }
+
+    @Test
+    void without_a_spare_no_call_waits_forever_for_a_full_pool() throws SQLException {
+        try (BasicDataSource full = dbcp(1);
+                Connection only = full.getConnection();
+                SparePools impatient = new SparePools(1, Duration.ofMillis(100))) {
+            DataSource unknown = new DelegatingDataSource(full);
+            List<ThrowingCallable> calls = List.of(
+                    () -> impatient.getSecond(full),
+                    () -> impatient.getPooledOrSpare(full),
+                    () -> impatient.getSecond(unknown),
+                    () -> impatient.getSecondOnSameRoute(unknown, new ThreadConnection(unknown)));
+
+            for (ThrowingCallable call : calls) {
+                assertThatThrownBy(call)
+                        .isInstanceOf(SQLTransientConnectionException.class)
+                        .hasMessageContaining("request timed out after 100ms");
+                assertThat(Thread.interrupted()).isFalse();
+            }
+            assertThat(only.isValid(0)).isTrue();
+        }
+    }
+
+    @Test
+    void a_reserved_connection_is_exchanged_before_the_pool_would_reclaim_it() throws SQLException {
+        try (BasicDataSource dbcp = dbcp(2)) {
+            dbcp.setRemoveAbandonedTimeout(Duration.ofSeconds(1));
+            spares.prepare(dbcp);
+            GenericObjectPool<?> counts = dbcp.getConnectionPool();
+
+            Eventually.until(() -> counts.getReturnedCount() >= 5);
+
+            assertThat(counts.getCreatedCount()).as("the next one is borrowed first").isEqualTo(2);
+            spares.close();
+            Eventually.until(() -> dbcp.getNumActive() == 0);
+        }
+    }
+
+    @Test
+    void a_reserved_connection_is_rolled_back_and_unusable_after_it_was_closed() throws SQLException {
+        try (BasicDataSource dbcp = dbcp(1)) {
+            spares.prepare(dbcp);
+            Connection first = spares.getSecond(dbcp);
+            Jdbc.query(first, "create table note (id int)");
+            first.setAutoCommit(false);
+            Jdbc.query(first, "insert into note values (1)");
+            first.close();
+            first.close();
+
+            assertThat(first.isClosed()).isTrue();
+            assertThatThrownBy(first::commit).isInstanceOf(SQLException.class);
+            try (Connection second = spares.getSecond(dbcp)) {
+                assertThat(second.getAutoCommit()).isTrue();
+                assertThat(Jdbc.query(second, "select id from note")).isEmpty();
+            }
+        }
     }
 
     private int waitingForPool() {

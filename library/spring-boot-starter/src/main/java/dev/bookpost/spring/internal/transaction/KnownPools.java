@@ -1,5 +1,7 @@
 package dev.bookpost.spring.internal.transaction;
 
+import java.util.Optional;
+import java.time.Duration;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import java.lang.reflect.Method;
@@ -9,11 +11,11 @@ import org.jspecify.annotations.NullMarked;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Tells whether the application's pool has no connection left, which JDBC cannot. The answer is false for a wrapper or a subclass with
- * its own {@code getConnection}, because that may set a role or a tenant's schema, which a spare connection would lack.
+ * Asks the application's pool what JDBC cannot, such as whether it has a connection left. A wrapper or a subclass with its own
+ * {@code getConnection} is not known, because that may set a role or a tenant's schema, which a spare connection would lack.
  */
 @NullMarked
-final class FullPools {
+final class KnownPools {
 
     /** The names of a pool's getters. */
     private record Counts(String inUse, String limit) {}
@@ -21,9 +23,22 @@ final class FullPools {
     private static final Map<String, Counts> OTHER_POOLS = Map.of(
             "com.alibaba.druid.pool.DruidDataSource", new Counts("getActiveCount", "getMaxActive"),
             "org.apache.commons.dbcp2.BasicDataSource", new Counts("getNumActive", "getMaxTotal"),
+            "org.apache.tomcat.dbcp.dbcp2.BasicDataSource", new Counts("getNumActive", "getMaxTotal"),
             "org.apache.tomcat.jdbc.pool.DataSourceProxy", new Counts("getActive", "getMaxActive"));
 
-    private FullPools() {}
+    private KnownPools() {}
+
+    static boolean isKnown(DataSource pool) {
+        Class<?> lender = Wrappers.lenderOf(pool);
+        return lender == HikariDataSource.class || OTHER_POOLS.containsKey(lender.getName());
+    }
+
+    /** Returns how long a connection can be kept before the pool takes it back, if it has {@code removeAbandoned} on. */
+    static Optional<Duration> reclaimsAfter(DataSource pool) {
+        return Optional.of(read(pool.getClass(), "getRemoveAbandonedTimeout", pool))
+                .filter(seconds -> seconds > 0)
+                .map(Duration::ofSeconds);
+    }
 
     static boolean isFull(DataSource pool) {
         Class<?> lender = Wrappers.lenderOf(pool);
@@ -36,6 +51,13 @@ final class FullPools {
         }
         int limit = read(lender, counts.limit(), pool);
         return limit > 0 && read(lender, counts.inUse(), pool) >= limit; // DBCP can be unlimited
+    }
+
+    /** Only HikariCP is asked. The spare of another pool is already the first in line for its connections. */
+    static boolean hasIdleConnection(DataSource pool) {
+        return pool instanceof HikariDataSource hikari
+                && hikari.isRunning()
+                && hikari.getHikariPoolMXBean().getIdleConnections() > 0;
     }
 
     /** A connection that another thread is waiting for counts as taken. With none in use, as in an outage, a spare cannot help. */
