@@ -73,7 +73,7 @@
       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-health</artifactId><version>${spring-boot4.version}</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- Other pools, a JDBC tracer, and the spies of applications. The system tests do not need them. -->
+    <!-- Other pools, a JDBC tracer, Liquibase, and the spies of applications. The system tests do not need them. -->
     <dependency><groupId>com.alibaba</groupId><artifactId>druid</artifactId><version>1.2.27</version><scope>test</scope></dependency>
     <dependency>
       <groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId><version>2.13.0</version><scope>test</scope>
@@ -85,6 +85,8 @@
       <groupId>net.ttddyy.observation</groupId><artifactId>datasource-micrometer</artifactId><version>1.1.2</version><scope>test</scope>
       <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <!-- Later versions send usage statistics. -->
+    <dependency><groupId>org.liquibase</groupId><artifactId>liquibase-core</artifactId><version>4.29.2</version><scope>test</scope></dependency>
     <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>5.23.0</version><scope>test</scope></dependency>
     <!-- TestKafka runs the broker as a child process. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><scope>provided</scope></dependency>

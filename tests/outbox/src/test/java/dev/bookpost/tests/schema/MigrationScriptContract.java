@@ -127,6 +127,12 @@ public abstract class MigrationScriptContract {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {0, 4, 9, 10, CURRENT})
+    void the_script_for_an_empty_database_is_a_liquibase_change_for_any(int format) throws Exception {
+        assertSuits(0, format, ScriptDatabase::applyWithLiquibase);
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {9, CURRENT})
     void the_script_for_an_upgrade_suits_a_later_version(int format) throws Exception {
         assertSuits(

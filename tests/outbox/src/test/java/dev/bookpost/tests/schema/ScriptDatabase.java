@@ -7,6 +7,8 @@ import dev.bookpost.db.schema.internal.MigrationFolder;
 import dev.bookpost.tests.install.Shell;
 import dev.bookpost.tests.jdbc.Jdbc;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,6 +18,10 @@ import java.util.Map;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.web.util.UriComponents;
@@ -125,6 +131,36 @@ final class ScriptDatabase implements AutoCloseable {
                 .baselineOnMigrate(true)
                 .baselineVersion("0")
                 .load();
+    }
+
+    /** Runs it as Spring Boot would, with the change that the manual describes. */
+    void applyWithLiquibase(String script) throws Exception {
+        Path changes = Files.createTempDirectory(folder, "changes");
+        Files.writeString(changes.resolve("outbox.sql"), script);
+        Files.writeString(changes.resolve("changelog.yaml"), """
+                databaseChangeLog:
+                - changeSet:
+                    id: %s
+                    author: shop
+                    changes:
+                    - sqlFile:
+                        path: outbox.sql
+                        splitStatements: %s
+                """.formatted(changes.getFileName(), !isPostgres));
+        try (URLClassLoader files =
+                new URLClassLoader(new URL[] {changes.toUri().toURL()}, null)) {
+            InitializingBean liquibase = BeanUtils.instantiateClass(
+                    Class.forName("liquibase.integration.spring.SpringLiquibase"), InitializingBean.class);
+            new BeanWrapperImpl(liquibase)
+                    .setPropertyValues(Map.of(
+                            "dataSource",
+                            admin,
+                            "changeLog",
+                            "classpath:changelog.yaml",
+                            "resourceLoader",
+                            new DefaultResourceLoader(files)));
+            liquibase.afterPropertiesSet();
+        }
     }
 
     private String migration(String name, String sql) throws IOException {
