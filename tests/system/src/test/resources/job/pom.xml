@@ -52,6 +52,15 @@
       </dependencies>
     </profile>
     <profile>
+      <id>mail-without-duplicates</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-mail</artifactId>
+          <exclusions><exclusion><groupId>org.eclipse.angus</groupId><artifactId>jakarta.mail</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>newer-mail</id>
       <dependencies>
         <dependency><groupId>jakarta.activation</groupId><artifactId>jakarta.activation-api</artifactId><version>2.1.4</version></dependency>

@@ -2,9 +2,14 @@ package dev.bookpost.tests.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.outbox.OutboxEvent;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceTransactionManagerAutoConfiguration;
@@ -15,10 +20,12 @@ import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.transaction.TestTransaction;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.event.TransactionalEventListenerFactory;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.Assert;
 
-/** The Spring recipes in docs/transactions.md. */
+/** The Spring recipes in docs/spring.md and docs/transactions.md. */
 class SpringRecipesTest extends SpringHost {
 
     record SignedUp(String address) {}
@@ -67,6 +74,47 @@ class SpringRecipesTest extends SpringHost {
             assertThat(provider.recipients()).containsExactly(ANN);
             status.setRollbackOnly();
         });
+    }
+
+    /** Spring Modulith's {@code @ApplicationModuleListener} is a {@code @TransactionalEventListener} like the first. */
+    record OutboxEvents(List<String> calls) {
+
+        @TransactionalEventListener
+        public void afterCommit(OutboxEvent event) {
+            calls.add("transactional");
+        }
+
+        @EventListener
+        public void always(OutboxEvent event) {
+            calls.add("plain");
+        }
+    }
+
+    @Test
+    void events_are_published_outside_transactions_so_they_need_a_plain_listener() {
+        OutboxEvents listener = new OutboxEvents(new CopyOnWriteArrayList<>());
+        start(pool, beans -> {
+            beans.registerBean(TransactionalEventListenerFactory.class);
+            beans.registerBean(OutboxEvents.class, () -> listener);
+        });
+
+        context.getBean(JavaMailSender.class).send(message(ANN));
+        awaitAccepted(1);
+        context.close();
+
+        assertThat(listener.calls()).containsOnly("plain");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_worker_without_a_web_server_stays_up_only_with_keep_alive(boolean keepAlive) {
+        Set<Thread> earlier = Thread.getAllStackTraces().keySet();
+
+        start("spring.main.keep-alive=" + keepAlive);
+
+        assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> !thread.isDaemon() && !earlier.contains(thread))
+                .hasSize(keepAlive ? 1 : 0);
     }
 
     @Transactional

@@ -28,8 +28,11 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,6 +126,23 @@ class PackagedSetupsTest extends PackagedJobFixture {
                 "spring.datasource.url=" + url,
                 "spring.liquibase.change-log=classpath:changelog.yaml",
                 "bookpost.outbox.migrate=false"));
+    }
+
+    @Test
+    void with_the_manuals_exclusion_no_class_is_in_two_jars() throws IOException, InterruptedException {
+        resolve("3.5.16", "jdbc mail-without-duplicates");
+        List<String> classes = new ArrayList<>();
+        for (Path file : jars) {
+            try (JarFile jar = new JarFile(file.toFile())) {
+                jar.stream()
+                        .map(JarEntry::getName)
+                        .filter(name -> name.endsWith(".class") && !name.endsWith("module-info.class"))
+                        .forEach(classes::add);
+            }
+        }
+
+        assertThat(classes).contains("jakarta/mail/Session.class").doesNotHaveDuplicates();
+        assertQueues(List.of());
     }
 
     @Test
