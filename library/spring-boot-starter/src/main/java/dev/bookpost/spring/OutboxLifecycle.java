@@ -1,6 +1,5 @@
 package dev.bookpost.spring;
 
-import org.springframework.util.ClassUtils;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailServerSource;
 import dev.bookpost.spring.internal.config.Switch;
@@ -12,6 +11,7 @@ import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
 
 /** Starts sending once all beans exist, and stops after the web server but before the data source closes. */
 @NullMarked
@@ -84,7 +84,8 @@ final class OutboxLifecycle implements SmartLifecycle, ApplicationListener<Appli
     public int getPhase() {
         ClassLoader loader = context.getClassLoader();
         boolean suspendsPool = ClassUtils.isPresent(POOL_LIFECYCLE, loader)
-                && context.getBeanNamesForType(ClassUtils.resolveClassName(POOL_LIFECYCLE, loader), false, false).length > 0;
+                && context.getBeanNamesForType(ClassUtils.resolveClassName(POOL_LIFECYCLE, loader), false, false).length
+                        > 0;
         return suspendsPool ? 1 : 0;
     }
 }

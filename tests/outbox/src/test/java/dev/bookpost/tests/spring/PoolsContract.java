@@ -1,30 +1,24 @@
 package dev.bookpost.tests.spring;
 
-import org.springframework.jdbc.support.JdbcUtils;
-import dev.bookpost.tests.http.LogRecorder;
-import dev.bookpost.outbox.JdbcMailOutbox;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
-import com.alibaba.druid.pool.DruidDataSource;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.jdbc.Jdbc;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.apache.commons.dbcp2.BasicDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,7 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -139,7 +133,9 @@ public abstract class PoolsContract {
             } else {
                 Eventually.until(() -> log.messages().stream().anyMatch(line -> line.contains("has been replaced")));
                 // That one may have been borrowed during the killing, and killed too.
-                readOnly(context).executeWithoutResult(status -> context.getBean(JdbcMailOutbox.class).stats());
+                readOnly(context)
+                        .executeWithoutResult(
+                                status -> context.getBean(JdbcMailOutbox.class).stats());
             }
             assertSendsFromAFullPool(context, kind);
         }
@@ -190,7 +186,9 @@ public abstract class PoolsContract {
                         select pg_terminate_backend(pid, 50000) from pg_stat_activity
                         where datname = current_database() and pid <> pg_backend_pid()""");
             } else if (url.startsWith("jdbc:h2")) {
-                Jdbc.query(admin, "select abort_session(session_id) from information_schema.sessions where session_id <> session_id()");
+                Jdbc.query(
+                        admin,
+                        "select abort_session(session_id) from information_schema.sessions where session_id <> session_id()");
             } else {
                 String others = "information_schema.processlist where db = database() and id <> connection_id()";
                 for (String id : Jdbc.query(admin, "select id from " + others)) {

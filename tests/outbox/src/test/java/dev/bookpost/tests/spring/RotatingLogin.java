@@ -31,7 +31,8 @@ final class RotatingLogin implements AutoCloseable {
     String url() {
         return isH2
                 ? adminUrl + ";USER=" + user + ";PASSWORD=" + password
-                : adminUrl.replaceAll("(user|password)=[^&]*&?", "").replaceFirst("\\?", "?user=" + user + "&password=" + password + "&");
+                : adminUrl.replaceAll("(user|password)=[^&]*&?", "")
+                        .replaceFirst("\\?", "?user=" + user + "&password=" + password + "&");
     }
 
     void changePassword() {

@@ -1,6 +1,5 @@
 package dev.bookpost.tests.spring;
 
-import org.springframework.boot.jdbc.HikariCheckpointRestoreLifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.jdbc.HikariCheckpointRestoreLifecycle;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -354,8 +354,11 @@ class SpringConnectionsTest extends SpringHost {
     void sending_resumes_after_a_pool_that_was_suspended() {
         HikariDataSource suspended = pool(DATABASE_URL, 3);
         suspended.setAllowPoolSuspension(true);
-        start(suspended, beans -> beans.addBeanFactoryPostProcessor(factory -> beans.registerBean(
-                HikariCheckpointRestoreLifecycle.class, () -> new HikariCheckpointRestoreLifecycle(suspended, beans))));
+        start(
+                suspended,
+                beans -> beans.addBeanFactoryPostProcessor(factory -> beans.registerBean(
+                        HikariCheckpointRestoreLifecycle.class,
+                        () -> new HikariCheckpointRestoreLifecycle(suspended, beans))));
         context.stop();
 
         Thread restore = Thread.ofPlatform().daemon().start(context::start);

@@ -122,7 +122,12 @@ record TestPool(
 
     TestPool behindLazyProxy() {
         return new TestPool(
-                new LazyConnectionDataSourceProxy(source), settings, inUse, reclaimAfterSeconds, validateOnBorrow, closer);
+                new LazyConnectionDataSourceProxy(source),
+                settings,
+                inUse,
+                reclaimAfterSeconds,
+                validateOnBorrow,
+                closer);
     }
 
     @Override

@@ -1,10 +1,7 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
-import org.jooq.exception.DataAccessException;
-import java.util.UUID;
-import java.util.Set;
-import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import dev.bookpost.persistence.outbox.internal.SqlFirewall;
 import java.sql.ResultSet;
@@ -14,7 +11,10 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import javax.sql.DataSource;
+import org.jooq.exception.DataAccessException;
 import org.jspecify.annotations.NullMarked;
 
 /**

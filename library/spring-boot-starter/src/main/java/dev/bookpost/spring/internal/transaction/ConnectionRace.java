@@ -32,7 +32,8 @@ final class ConnectionRace {
     private ConnectionRace() {}
 
     /** Fails when the pool does, with the pool's error. A pool that may wait forever is given up on when the spare fails. */
-    static Connection run(DataSource pool, DataSource spare, boolean mayWaitForever) throws SQLException, InterruptedException {
+    static Connection run(DataSource pool, DataSource spare, boolean mayWaitForever)
+            throws SQLException, InterruptedException {
         ConnectionRace race = new ConnectionRace();
         try {
             return race.awaitWinner(pool, spare, mayWaitForever);
@@ -47,12 +48,17 @@ final class ConnectionRace {
         }
     }
 
-    private Connection awaitWinner(DataSource pool, DataSource spare, boolean mayWaitForever) throws InterruptedException, ExecutionException {
+    private Connection awaitWinner(DataSource pool, DataSource spare, boolean mayWaitForever)
+            throws InterruptedException, ExecutionException {
         startBorrowing(pool, winner::completeExceptionally);
         try {
             return winner.get(HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException stillFull) {
-            startBorrowing(spare, mayWaitForever ? winner::completeExceptionally : failure -> log.debug("No spare connection was borrowed", failure));
+            startBorrowing(
+                    spare,
+                    mayWaitForever
+                            ? winner::completeExceptionally
+                            : failure -> log.debug("No spare connection was borrowed", failure));
             return winner.get();
         }
     }

@@ -1,11 +1,11 @@
 package dev.bookpost.spring.internal.transaction;
 
-import java.util.Optional;
-import java.time.Duration;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.util.ReflectionUtils;

@@ -102,13 +102,16 @@ public final class OutboxConnections implements AutoCloseable {
         connection.close();
         return OwnConnections.onNewThread(() -> {
             Connection unrouted = borrow(target);
-            urlsOf(target).add(Wrappers.urlOf(unrouted)); // which also makes a lazy proxy choose its database on this thread
+            urlsOf(target)
+                    .add(Wrappers.urlOf(unrouted)); // which also makes a lazy proxy choose its database on this thread
             return unrouted;
         });
     }
 
     private DataSource primaryOrCallersTarget() throws SQLException {
-        return routes && !sendsFromPrimaryOnly ? Wrappers.asWritable(() -> Wrappers.routedTarget(application)) : primary();
+        return routes && !sendsFromPrimaryOnly
+                ? Wrappers.asWritable(() -> Wrappers.routedTarget(application))
+                : primary();
     }
 
     private Connection borrow(DataSource target) throws SQLException {

@@ -1,9 +1,9 @@
 package dev.bookpost.spring.internal.transaction;
 
-import java.sql.SQLException;
-import java.sql.Connection;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

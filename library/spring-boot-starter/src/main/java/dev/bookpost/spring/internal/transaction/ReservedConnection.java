@@ -133,7 +133,8 @@ final class ReservedConnection extends AbstractDataSource implements AutoCloseab
                 }
                 firstCheck.countDown();
                 afterEachCheck.run();
-                if (checkNow.tryAcquire(Math.min(CHECK_PERIOD.toNanos(), lifetime().toNanos()), TimeUnit.NANOSECONDS)) {
+                if (checkNow.tryAcquire(
+                        Math.min(CHECK_PERIOD.toNanos(), lifetime().toNanos()), TimeUnit.NANOSECONDS)) {
                     checkNow.drainPermits();
                 }
             }
@@ -150,7 +151,8 @@ final class ReservedConnection extends AbstractDataSource implements AutoCloseab
             discard(resting);
         }
         boolean wasLost = reserved == null && !isFirst;
-        if (reserved == null || System.nanoTime() - reservedAtNanos >= lifetime().toNanos()) {
+        if (reserved == null
+                || System.nanoTime() - reservedAtNanos >= lifetime().toNanos()) {
             replaceWith(borrowLive());
             reservedAtNanos = System.nanoTime();
             lastFailure = null;

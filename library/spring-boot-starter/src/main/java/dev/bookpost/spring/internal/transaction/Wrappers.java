@@ -1,19 +1,19 @@
 package dev.bookpost.spring.internal.transaction;
 
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.jdbc.support.JdbcUtils;
-import org.springframework.aop.scope.ScopedObject;
-import java.sql.Connection;
 import static java.util.Objects.requireNonNull;
 
 import java.lang.reflect.Method;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ReflectionUtils;
 
 /** Looks behind the proxies around a data source. */

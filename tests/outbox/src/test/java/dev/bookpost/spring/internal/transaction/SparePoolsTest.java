@@ -1,23 +1,23 @@
 package dev.bookpost.spring.internal.transaction;
 
-import dev.bookpost.tests.jdbc.Jdbc;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import java.time.Duration;
-import org.apache.commons.pool2.impl.GenericObjectPool;
-import org.apache.commons.dbcp2.BasicDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.apache.commons.dbcp2.BasicDataSource;
+import org.apache.commons.pool2.impl.GenericObjectPool;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -154,7 +154,9 @@ class SparePoolsTest {
 
             Eventually.until(() -> counts.getReturnedCount() >= 5);
 
-            assertThat(counts.getCreatedCount()).as("the next one is borrowed first").isEqualTo(2);
+            assertThat(counts.getCreatedCount())
+                    .as("the next one is borrowed first")
+                    .isEqualTo(2);
             spares.close();
             Eventually.until(() -> dbcp.getNumActive() == 0);
         }
