@@ -5,7 +5,10 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutgoingEmail;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -23,7 +26,9 @@ final class FootprintPeer {
     static final List<String> MEASURES = List.of(
             "Milliseconds for open()",
             "Milliseconds from open() to the first accepted email",
-            "Classes loaded until then",
+            "Milliseconds of CPU time until then",
+            "Megabytes of resident memory, on Linux",
+            "Classes loaded",
             "Megabytes of heap after a collection",
             "Megabytes outside the heap",
             "Threads");
@@ -65,9 +70,25 @@ final class FootprintPeer {
         }
     }
 
-    private static double[] usage() {
+    private static double residentMegabytes() throws IOException {
+        Path status = Path.of("/proc/self/status");
+        return !Files.exists(status)
+                ? Double.NaN
+                : Files.readAllLines(status).stream()
+                        .filter(line -> line.startsWith("VmRSS:"))
+                        .mapToDouble(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024 / 1e6)
+                        .sum();
+    }
+
+    private static double[] usage() throws IOException {
         System.gc();
         return new double[] {
+            (double) ProcessHandle.current()
+                    .info()
+                    .totalCpuDuration()
+                    .orElseThrow()
+                    .toMillis(),
+            residentMegabytes(),
             ManagementFactory.getClassLoadingMXBean().getLoadedClassCount(),
             ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6,
             ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage().getUsed() / 1e6,
