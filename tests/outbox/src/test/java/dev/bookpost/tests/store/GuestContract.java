@@ -80,7 +80,7 @@ abstract class GuestContract extends StoreFixture {
     void a_borrowed_connection_keeps_its_isolation_level(boolean autoCommit) throws SQLException {
         try (HikariDataSource one = Jdbc.pool(database.url, 1)) {
             one.setAutoCommit(autoCommit);
-            LibraryStore store = new MysqlOutboxStore(one, JDBCUtils.dialect(database.url), "bookpost_");
+            LibraryStore store = StoreUnderTest.mysqlStore(one, JDBCUtils.dialect(database.url));
             MailOutbox.builder(one).build().close();
             store.stats();
             store.isIdle();
@@ -152,7 +152,7 @@ abstract class GuestContract extends StoreFixture {
             outbox.enqueue(application, welcome(ANN).dedupKey("reused"));
             outbox.withdraw(application, withdrawn);
             outbox.withdraw(application, UUID.randomUUID());
-            LibraryStore store = new MysqlOutboxStore(pool, JDBCUtils.dialect(database.url), "bookpost_");
+            LibraryStore store = StoreUnderTest.mysqlStore(pool, JDBCUtils.dialect(database.url));
 
             try (MailOutbox other =
                     MailOutbox.builderFor(store).gateway(gateway).build()) {
@@ -366,7 +366,7 @@ abstract class GuestContract extends StoreFixture {
             String kind =
                     Jdbc.query(one, "select kind from bookpost_email limit 1").getFirst();
             MailDesk.Filter filter = new MailDesk.Filter(kind, null, null, null);
-            MysqlOutboxStore store = new MysqlOutboxStore(one, JDBCUtils.dialect(database.url), "bookpost_");
+            MysqlOutboxStore store = StoreUnderTest.mysqlStore(one, JDBCUtils.dialect(database.url));
             long before = rowsRead(one);
 
             int dead = store.manage(desk -> desk.count(Set.of(MailState.DEAD), filter, 10));

@@ -12,7 +12,6 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
-import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.jdbc.MysqlServer;
 import java.sql.Connection;
@@ -130,7 +129,7 @@ abstract class SessionContract extends StoreFixture {
                 enqueue(own, one.getConnection());
                 assertThat(own.sendDue()).isEqualTo(2);
             }
-            LibraryStore store = new MysqlOutboxStore(one, JDBCUtils.dialect(database.url), "bookpost_");
+            LibraryStore store = StoreUnderTest.mysqlStore(one, JDBCUtils.dialect(database.url));
             ProviderStatus status = new ProviderStatus("smtp", false, RelayState.REACHABLE, true, Instant.EPOCH, null);
             UUID dispatcher = UUID.randomUUID();
             for (int report = 0; report < 2; report++) {

@@ -8,6 +8,7 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import dev.bookpost.tests.jdbc.Jdbc;
+import java.lang.reflect.Constructor;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,10 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jooq.DSLContext;
+import javax.sql.DataSource;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
 import org.jooq.tools.jdbc.JDBCUtils;
+import org.springframework.beans.BeanUtils;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** An outbox in a new database of any kind, and what tests must do behind its back. */
@@ -54,9 +56,17 @@ public final class StoreUnderTest implements AutoCloseable {
 
     /** Returns a store that remembers nothing, as in a new process. */
     public LibraryStore reopen() {
-        return isPostgres
-                ? new JooqOutboxStore(pool, "bookpost")
-                : new MysqlOutboxStore(pool, dialect(pool), "bookpost_");
+        return isPostgres ? new JooqOutboxStore(pool, "bookpost") : mysqlStore(pool, dialect(pool));
+    }
+
+    /** Looks the dialect up by its name, because the packaged library has its own copy of jOOQ. */
+    static MysqlOutboxStore mysqlStore(DataSource source, SQLDialect dialect) {
+        Constructor<?> constructor = Stream.of(MysqlOutboxStore.class.getConstructors())
+                .filter(each -> each.getParameterCount() == 3)
+                .findAny()
+                .orElseThrow();
+        Object own = ReflectionTestUtils.getField(constructor.getParameterTypes()[1], dialect.name());
+        return (MysqlOutboxStore) BeanUtils.instantiateClass(constructor, source, own, "bookpost_");
     }
 
     private static SQLDialect dialect(HikariDataSource database) {
@@ -126,8 +136,12 @@ public final class StoreUnderTest implements AutoCloseable {
      * omits the index entries that a scan rejects. MariaDB counts those separately, and MySQL not at all.
      */
     public long reads(Object transaction) {
-        DSLContext db = (DSLContext) ReflectionTestUtils.getField(transaction, "db");
-        return db
+        Object step = ReflectionTestUtils.getField(transaction, "db"); // it may be of the packaged jOOQ
+        for (String method : List.of("configuration", "connectionProvider", "acquire")) {
+            step = ReflectionTestUtils.invokeMethod(step, method);
+        }
+        return DSL
+                .using((Connection) step, SQLDialect.DEFAULT)
                 .fetch(
                         isPostgres
                                 ? "select relname, pg_stat_get_xact_blocks_fetched(oid) from pg_class where relname like 'email%'"

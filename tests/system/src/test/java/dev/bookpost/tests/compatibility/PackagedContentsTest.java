@@ -68,6 +68,11 @@ class PackagedContentsTest {
         assertThat(read(outbox, "META-INF/Flyway-jOOQ-LICENSE")).contains("Red Gate", "jooq.org");
     }
 
+    @Test
+    void the_shaded_jar_is_under_ten_megabytes() throws IOException {
+        assertThat(Files.size(PackagedJars.of("outbox"))).isLessThan(10_000_000);
+    }
+
     /** The shaded jar takes only some packages of our modules, and most tests run with all of them. */
     @Test
     void every_class_of_ours_that_a_jar_uses_is_in_it_or_in_its_dependencies() throws IOException {

@@ -1,0 +1,18 @@
+# What ProGuard keeps of the relocated jOOQ. Shrink.java adds the input and output.
+# A new query needs no rule: everything that our classes use is found at each build.
+-keep class !dev.bookpost.shaded.**,dev.bookpost.** { *; }
+
+# jOOQ reaches these by reflection. PackagedContractsTest runs the stores' contracts on the result.
+# Loading these classes registers each database's type names.
+-keep class dev.bookpost.shaded.jooq.impl.SQLDataType { *; }
+-keep class dev.bookpost.shaded.jooq.util.**DataType { *; }
+# An application's jooq-settings.xml is read into these, by their fields and annotations.
+-keep class dev.bookpost.shaded.jooq.conf.** { *; }
+# EnumSet and EnumMap call values().
+-keepclassmembers enum dev.bookpost.shaded.jooq.** { *; }
+
+# Only remove. Stack traces keep their names and line numbers. The names of local variables go.
+-keepnames class ** { *; }
+-keepattributes SourceFile,LineNumberTable,Signature,Exceptions
+-keepattributes InnerClasses,EnclosingMethod,NestHost,NestMembers,Record,PermittedSubclasses
+-keepattributes RuntimeVisibleAnnotations,AnnotationDefault
