@@ -6,12 +6,9 @@ import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
 import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
-import dev.bookpost.domain.outbox.internal.restore.RestoreSigns;
-import dev.bookpost.persistence.outbox.internal.Savepoints;
 import dev.bookpost.persistence.outbox.internal.restore.RestoreTables;
 import dev.bookpost.persistence.outbox.internal.restore.SqlRestoreRepository;
 import java.time.Instant;
-import java.util.List;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.SelectConditionStep;
@@ -52,12 +49,6 @@ final class JooqRestoreRepository extends SqlRestoreRepository {
     /** Returns the filter's condition for the view of all emails. */
     static Condition matches(RestoreFilter filter) {
         return RestoreTables.matches(filter, IS_SET_ASIDE_IN_VIEW);
-    }
-
-    /** A start does not require privileges on their table. A role without them still sends, but cannot recognise a dump. */
-    @Override
-    protected List<RestoreSigns.StoredHeartbeat> latestHeartbeats() {
-        return Savepoints.ifPermitted(db, super::latestHeartbeats, List.of());
     }
 
     @Override

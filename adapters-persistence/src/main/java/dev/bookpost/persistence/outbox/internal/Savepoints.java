@@ -20,8 +20,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Savepoints {
 
-    /** A missing privilege or table, on PostgreSQL and H2. */
-    private static final Set<String> DENIED_STATES = Set.of("42501", "42P01", "42S02", "90096");
+    /** A missing privilege or table on PostgreSQL and H2, or a missing column on any database. */
+    private static final Set<String> DENIED_STATES = Set.of("42501", "42P01", "42S02", "90096", "42703", "42S22");
 
     /** MySQL's errors for a missing privilege on a table and on a column. */
     private static final Set<Integer> DENIED_CODES = Set.of(1142, 1143);
@@ -68,6 +68,21 @@ public final class Savepoints {
                     throw failure;
                 });
         return requireNonNull(result.get());
+    }
+
+    /** The same for a query. Only on PostgreSQL does its failure end the transaction, so elsewhere it needs no savepoint. */
+    public static <T> T readIfPermitted(DSLContext db, Supplier<T> query, T ifDenied) {
+        if (db.family() == SQLDialect.POSTGRES) {
+            return ifPermitted(db, query, ifDenied);
+        }
+        try {
+            return query.get();
+        } catch (DataAccessException e) {
+            if (isDenied(e)) {
+                return ifDenied;
+            }
+            throw e;
+        }
     }
 
     /** Returns the work's result, or throws the refusal that names the missing right. The transaction must then be rolled back. */

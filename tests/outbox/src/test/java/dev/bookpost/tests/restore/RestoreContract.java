@@ -302,6 +302,17 @@ public abstract class RestoreContract extends StoreFixture {
     }
 
     @Test
+    void a_schema_that_lacks_the_column_still_sends() {
+        queue("old");
+        tables.run("alter table " + tables.control() + " rename column restored to not_migrated");
+        try {
+            assertThat(outbox.sendDue()).isOne();
+        } finally {
+            tables.run("alter table " + tables.control() + " rename column not_migrated to restored");
+        }
+    }
+
+    @Test
     void the_cleanup_keeps_the_last_heartbeats_and_counts_from_the_restore() {
         UUID id = queue("old");
         loadDumpAfter(WEEK);

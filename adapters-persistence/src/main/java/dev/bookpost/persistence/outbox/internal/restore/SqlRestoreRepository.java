@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import dev.bookpost.domain.outbox.internal.restore.RestoreSigns;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
 import dev.bookpost.persistence.outbox.internal.Heartbeats;
+import dev.bookpost.persistence.outbox.internal.Savepoints;
 import dev.bookpost.persistence.outbox.internal.resend.ResendTables;
 import java.time.Instant;
 import java.util.HashMap;
@@ -62,16 +63,21 @@ public abstract class SqlRestoreRepository implements RestoreRepository {
     /** Returns the condition for an email that is set aside, in the table of all queued and finished emails. */
     protected abstract Condition isSetAsideAmongAll();
 
-    protected List<RestoreSigns.StoredHeartbeat> latestHeartbeats() {
-        return heartbeats.latest(db);
-    }
-
+    /** A schema that is not migrated yet has no signs. Without the right to read the heartbeats, only the statement counts. */
     @Override
     public RestoreSigns signs() {
+        return Savepoints.readIfPermitted(db, this::readSigns, RestoreSigns.NONE);
+    }
+
+    private RestoreSigns readSigns() {
         Record3<Boolean, Instant, Instant> row = db.select(
                         control.read(control.restored()), control.read(control.restoredAt()), all.now())
                 .fetchSingle();
-        return new RestoreSigns(Boolean.TRUE.equals(row.value1()), row.value2(), row.value3(), latestHeartbeats());
+        return new RestoreSigns(
+                Boolean.TRUE.equals(row.value1()),
+                row.value2(),
+                row.value3(),
+                Savepoints.readIfPermitted(db, () -> heartbeats.latest(db), List.of()));
     }
 
     @Override
