@@ -33,14 +33,16 @@ final class RestoreCommand extends BackupFileCommand {
         List<String> steps = new ArrayList<>();
         steps.add("Put the original secret key in BOOKPOST_SECRET_KEY or, in embedded mode, in "
                 + SecretKeyFile.in(settings.dataDir));
-        steps.add(
-                "Start the service, and repeat the changes that were made after the backup. See docs/booking/backup.md#restore");
+        steps.add("Start the service. Repeat the booking changes, erasures and discards made after the backup,"
+                + " and create new API tokens. Follow docs/booking/backup.md#restore");
+        steps.add("Discard the new emails that members already have, under Waiting in the console");
         System.out.printf(
                 "Emails that may have been sent since the backup, now marked uncertain: %,d%n",
                 result.uncertainEmails());
         if (result.uncertainEmails() > 0) {
-            steps.add("Review those emails: bookpost outbox list --state PENDING --uncertain --limit "
-                    + result.uncertainEmails());
+            steps.add(
+                    "Review the uncertain emails, and discard those that were sent: bookpost outbox list --state PENDING --uncertain --limit "
+                            + result.uncertainEmails());
         }
         steps.add("Resume sending: bookpost outbox resume");
         System.out.println("Next steps:");

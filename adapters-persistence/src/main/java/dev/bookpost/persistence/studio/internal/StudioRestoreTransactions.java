@@ -35,7 +35,7 @@ public record StudioRestoreTransactions(Database database, String repairs) imple
                         db.update(OUTBOX_CONTROL)
                                 .set(
                                         OUTBOX_CONTROL.PAUSED_SINCE,
-                                        DSL.coalesce(OUTBOX_CONTROL.PAUSED_SINCE, DSL.currentInstant()))
+                                        DSL.coalesce(OUTBOX_CONTROL.PAUSED_SINCE, OUTBOX_CONTROL.RESTORED_AT))
                                 .execute();
                     }
                     return restore;

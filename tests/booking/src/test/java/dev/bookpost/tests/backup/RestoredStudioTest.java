@@ -99,7 +99,7 @@ class RestoredStudioTest {
         assertThat(database.column("select id from email where uncertain and state = '" + stateOfOldEmails + "'"))
                 .isNotEmpty()
                 .containsExactlyInAnyOrderElementsOf(oldEmails);
-        assertThat(database.count("outbox_control where paused_since is not null"))
+        assertThat(database.count("outbox_control where paused_since = restored_at"))
                 .isEqualTo(isPaused ? 1 : 0);
         assertThat(database.count("outbox_control where not restored and restored_at is not null"))
                 .isOne();
@@ -129,7 +129,7 @@ class RestoredStudioTest {
         Cli.on(source.url(), "backup", file).succeeded();
 
         assertThat(Cli.on(Sql.emptyDatabase().url(), "restore", file).succeeded())
-                .contains("3. Resume sending")
+                .contains("4. Resume sending")
                 .doesNotContain("Review");
     }
 

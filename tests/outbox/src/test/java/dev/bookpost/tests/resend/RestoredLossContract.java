@@ -40,9 +40,10 @@ abstract class RestoredLossContract extends BulkRepairContract {
 
     private void setRestoredAt(Instant time) {
         boolean isPostgres = isPostgres();
-        String value = time == null
-                ? "null"
-                : isPostgres ? "'" + time + "'" : "" + ChronoUnit.MICROS.between(Instant.EPOCH, time);
+        String value = "null";
+        if (time != null) {
+            value = isPostgres ? "'" + time + "'" : "" + ChronoUnit.MICROS.between(Instant.EPOCH, time);
+        }
         String table = isPostgres ? "bookpost.outbox_control" : "bookpost_control";
         Jdbc.query(database.pool, "update " + table + " set restored_at = " + value);
     }

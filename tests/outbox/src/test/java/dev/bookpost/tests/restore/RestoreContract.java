@@ -448,6 +448,18 @@ public abstract class RestoreContract extends StoreFixture {
     }
 
     @Test
+    void a_pause_that_a_restore_has_made_is_not_blamed_on_an_operator() {
+        restore();
+        tables.run("update " + tables.control() + " set paused_since = restored_at");
+        assertThat(console.page("/")).contains("paused after a restore").doesNotContain("Resume when you are ready");
+
+        outbox.resume();
+        outbox.pause();
+
+        assertThat(console.page("/")).contains("An operator paused sending");
+    }
+
+    @Test
     void erasures_discards_and_dismissals_are_logged_with_ids_and_without_addresses() {
         UUID bounced = queue("bounced");
         outbox.sendDue();

@@ -37,7 +37,8 @@ final class RotatingLogin implements AutoCloseable {
 
     void changePassword() {
         password = "second";
-        String clause = isPostgres ? " password" : isH2 ? " set password" : " identified by";
+        String elsewhere = isH2 ? " set password" : " identified by";
+        String clause = isPostgres ? " password" : elsewhere;
         Jdbc.query(admin, "alter user " + user + clause + " 'second'");
     }
 

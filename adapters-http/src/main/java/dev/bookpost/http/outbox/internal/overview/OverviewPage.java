@@ -229,6 +229,9 @@ public record OverviewPage(
 
     /** Returns the key of the headline's text. Its advice has the same key, followed by {@code .do}. */
     public String flowKey() {
+        if (flow == MailFlow.PAUSED && figures.isPausedByRestore()) {
+            return "flow.RESTORED";
+        }
         return "flow."
                 + writeFailure.map(failure -> failure.cause().name()).orElse(lacksServer() ? "NO_SERVER" : flow.name());
     }

@@ -41,8 +41,21 @@ public final class Overviews {
             int captures,
             Impact impact,
             Optional<Instant> alertsFailingSince,
-            Optional<RestoreRepository.SetAside> setAside,
-            List<String> conflictingSchemas) {}
+            Optional<RestoreRepository.SetAside> latestRestore,
+            List<String> conflictingSchemas) {
+
+        /** Returns the latest restore, if any emails are still set aside. */
+        public Optional<RestoreRepository.SetAside> setAside() {
+            return latestRestore.filter(restore -> restore.emails() > 0);
+        }
+
+        /** A restore pauses the booking service as of the time at which it is recorded. */
+        boolean isPausedByRestore() {
+            return latestRestore
+                    .filter(restore -> restore.restoredAt().equals(now.stats().pausedSince()))
+                    .isPresent();
+        }
+    }
 
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable Figures shared;
@@ -79,7 +92,7 @@ public final class Overviews {
                 operations.recentCaptures(),
                 operations.impactOf(now.stats()),
                 visit.host().alerts().flatMap(AlertChannelCheck::failingSince),
-                operations.losses().setAside(),
+                operations.losses().latestRestore(),
                 operations.conflictingSchemas());
     }
 }

@@ -57,11 +57,14 @@ public record LossQueries(DeskTransactions transactions) {
                 List.of());
     }
 
+    /** Returns the latest restore, if there has been one. */
+    public Optional<RestoreRepository.SetAside> latestRestore() {
+        return transactions.manage(desk -> desk.internal().restores().setAside());
+    }
+
     /** Returns the latest restore, if any emails are still set aside. */
     public Optional<RestoreRepository.SetAside> setAside() {
-        return transactions
-                .manage(desk -> desk.internal().restores().setAside())
-                .filter(restore -> restore.emails() > 0);
+        return latestRestore().filter(restore -> restore.emails() > 0);
     }
 
     /** Returns those of the emails that a restore has set aside. */

@@ -18,9 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WriteAlertTest {
-    private static final SQLException DISK_FULL = new SQLException("could not extend file", "53100");
+
     private static final String STOPPED = "Email sending has stopped: the database's disk is full.";
 
+    private final SQLException diskFull = new SQLException("could not extend file", "53100");
     private final List<String> posted = new ArrayList<>();
     private Instant now = Instant.parse("2027-03-01T09:00:00Z");
     private boolean hasUnwrittenResults;
@@ -47,7 +48,7 @@ class WriteAlertTest {
     private void run(int seconds, boolean isFull) {
         for (int second = 0; second < seconds; second++) {
             if (isFull) {
-                fail(DISK_FULL);
+                fail(diskFull);
             }
             writes.call(outbox -> true);
             now = now.plusSeconds(1);
@@ -91,7 +92,7 @@ class WriteAlertTest {
 
     @Test
     void a_failure_lasts_through_a_long_poll_interval() {
-        fail(DISK_FULL);
+        fail(diskFull);
         now = now.plusSeconds(600);
 
         assertThat(writes.failure()).isPresent();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * What a dispatcher learns with each heartbeat.
  *
  * @param retryAt when an operator last asked to try again at once
- * @param isMarkedRestored whether an operator has set {@code restored}
+ * @param isMarkedRestored whether an operator has run the runbook's statement
  * @param restoredAt when the latest restore was recorded
  * @param writtenAt the time that was stored with this heartbeat
  * @param otherSchema the default schema of another running process, if it differs from this one's, which has not set {@code schema}

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * say that its process stopped. So that process went on sending. After a crash, the heartbeat has not come through a dump. After a
  * planned move, it says that its process stopped. A false alarm keeps emails waiting, so any doubt counts as no restore.
  *
- * @param isMarked whether an operator has set {@code restored}
+ * @param isMarked whether an operator has run the runbook's statement
  * @param restoredAt when the latest restore was recorded, if any was
  * @param heartbeats at least the newest, and those that had not run out when it was written
  */
