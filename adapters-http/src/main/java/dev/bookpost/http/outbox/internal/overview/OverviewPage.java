@@ -229,7 +229,7 @@ public record OverviewPage(
 
     /** Returns the key of the headline's text. Its advice has the same key, followed by {@code .do}. */
     public String flowKey() {
-        if (flow == MailFlow.PAUSED && figures.isPausedByRestore()) {
+        if (writeFailure.isEmpty() && flow == MailFlow.PAUSED && figures.isPausedByRestore()) {
             return "flow.RESTORED";
         }
         return "flow."
