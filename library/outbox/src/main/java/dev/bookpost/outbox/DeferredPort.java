@@ -41,8 +41,8 @@ final class DeferredPort<T> implements InvocationHandler {
     /**
      * The store's parts are requested at startup, so they are deferred too.
      *
-     * @param writeCheck implements {@link OperatorStore#requireWritable} without the store
-     * @param ping does the same for {@link OperatorStore#ping}, so that loading the store is not taken for a slow database
+     * @param writeCheck implements {@link OperatorStore#requireWritable}. On MySQL and MariaDB, it builds a store of its own
+     * @param ping implements {@link OperatorStore#ping} without the store, so that loading it is not taken for a slow database
      */
     static OperatorStore store(Opener<OperatorStore> opener, Runnable writeCheck, Runnable ping) {
         DeferredPort<OperatorStore> whole = new DeferredPort<>(opener);

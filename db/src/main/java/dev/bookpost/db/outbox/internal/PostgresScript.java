@@ -99,9 +99,10 @@ public final class PostgresScript {
                 + (script.isFirst()
                         ? CREATE_SCHEMA_AND_HISTORY.formatted(
                                 quoted, history, script.createHistory(history).indent(4))
-                        : VERSION_CHECK.formatted(history, script.isApplied(history, script.from()), script.tooOld()))
+                        : VERSION_CHECK.formatted(
+                                history, script.appliedCondition(history, script.from()), script.tooOldMessage()))
                 + script.migrations(migration -> UNLESS_APPLIED.formatted(
-                        script.isApplied(history, migration.getVersion().getVersion()),
+                        script.appliedCondition(history, migration.getVersion().getVersion()),
                         PostgresMigrations.outboxScript(migration.getScript()).strip()))
                 + script.recordInHistory(history)
                 + END;

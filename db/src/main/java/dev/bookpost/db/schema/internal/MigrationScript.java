@@ -77,7 +77,7 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
     public String header(String howToApply, List<String> grants) {
         String text = """
                 Migrates the tables of Bookpost's outbox from version %s to version %s.
-                A database that has a later version than the first gets only what it lacks.
+                It skips migrations that are already applied.
                 %s
 
                 The application needs these grants. Replace APP_USER with its database user.
@@ -101,13 +101,13 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
     }
 
     /** Returns a condition that is true if the history has this migration. */
-    public String isApplied(String table, String version) {
+    public String appliedCondition(String table, String version) {
         return quoted(
                 "exists (select 1 from \"%s\" where \"version\" = '%s' and \"success\")".formatted(table, version));
     }
 
     /** Returns what to say if the database is older than the version that this script starts from. MySQL can show 64 characters. */
-    public String tooOld() {
+    public String tooOldMessage() {
         return "First apply the script that migrates the outbox to version " + from;
     }
 

@@ -249,8 +249,8 @@ public final class PrefixedMigrations {
 
     private String versionCheck(MigrationScript script, String history) {
         String check = isH2 ? H2_CHECK : MYSQL_CHECK;
-        return check.formatted(HAS_TABLE.formatted(history), script.tooOld())
-                + check.formatted(script.isApplied(history, script.from()), script.tooOld());
+        return check.formatted(HAS_TABLE.formatted(history), script.tooOldMessage())
+                + check.formatted(script.appliedCondition(history, script.from()), script.tooOldMessage());
     }
 
     private static boolean isDenied(Throwable failure) {

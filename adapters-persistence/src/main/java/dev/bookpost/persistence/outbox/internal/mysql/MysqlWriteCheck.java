@@ -30,7 +30,7 @@ public final class MysqlWriteCheck {
     private static final Map<Integer, String> FIXES =
             Map.of(1142, GRANT, 1143, GRANT, 1665, "Set binlog_format to ROW or MIXED");
 
-    private static final ClaimLimits ONLY_SMALL = new ClaimLimits() {
+    private static final ClaimLimits ADMIT_NOTHING = new ClaimLimits() {
         @Override
         public Set<UUID> skippedIds() {
             return Set.of();
@@ -66,7 +66,7 @@ public final class MysqlWriteCheck {
                 }
             });
             // It gives no email a lease, so the dispatcher still finds them all.
-            store.call(outbox -> outbox.within(ONLY_SMALL).lockDue(1));
+            store.call(outbox -> outbox.within(ADMIT_NOTHING).lockDue(1));
         } catch (DataAccessException e) {
             SqlFirewall.failIfRejected(e);
         } catch (SQLException e) {

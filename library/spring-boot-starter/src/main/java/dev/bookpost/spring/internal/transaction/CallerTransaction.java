@@ -5,18 +5,22 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.persistence.jdbc.internal.OwnConnections.Work;
 import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import jakarta.persistence.EntityTransaction;
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Keeps a failure of the outbox from silently undoing the application's transaction.
@@ -131,6 +135,11 @@ record CallerTransaction(DataSource dataSource) {
         }
     }
 
+    /** Returns the connection that this thread's entity manager already holds. It never makes it borrow one. */
+    Optional<Connection> connectionOfEntityManager() {
+        return HAS_JPA ? Jpa.heldConnection(dataSource) : Optional.empty();
+    }
+
     /** JPA's transaction manager asks only its entity manager. This class is loaded only in applications with JPA. */
     private static final class Jpa {
 
@@ -143,6 +152,28 @@ record CallerTransaction(DataSource dataSource) {
                     }
                 }
             });
+        }
+
+        static Optional<Connection> heldConnection(DataSource dataSource) {
+            for (var bound : TransactionSynchronizationManager.getResourceMap().entrySet()) {
+                if (bound.getValue() instanceof EntityManagerHolder holder
+                        && mayUse(bound.getKey(), dataSource)
+                        && holder.getEntityManager().isOpen()) {
+                    Object session = holder.getEntityManager().getDelegate();
+                    Object logical = call(call(session, "getJdbcCoordinator"), "getLogicalConnection");
+                    if (Boolean.TRUE.equals(call(logical, "isPhysicallyConnected"))
+                            && call(logical, "getPhysicalConnection") instanceof Connection connection) {
+                        return Optional.of(connection);
+                    }
+                }
+            }
+            return Optional.empty();
+        }
+
+        /** JPA cannot tell whether a connection is held, so Hibernate is asked. Another provider lacks these getters. */
+        private static @Nullable Object call(@Nullable Object target, String getter) {
+            Method method = target == null ? null : ReflectionUtils.findMethod(target.getClass(), getter);
+            return method == null ? null : ReflectionUtils.invokeMethod(method, target);
         }
 
         private static boolean mayUse(Object factory, DataSource dataSource) {

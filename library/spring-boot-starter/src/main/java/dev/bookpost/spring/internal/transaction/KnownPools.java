@@ -33,8 +33,8 @@ final class KnownPools {
         return lender == HikariDataSource.class || OTHER_POOLS.containsKey(lender.getName());
     }
 
-    /** Returns how long a connection can be kept before the pool takes it back, if it has {@code removeAbandoned} on. */
-    static Optional<Duration> reclaimsAfter(DataSource pool) {
+    /** Returns the pool's {@code removeAbandonedTimeout}, whether or not {@code removeAbandoned} is on. */
+    static Optional<Duration> abandonedTimeout(DataSource pool) {
         return Optional.of(read(pool.getClass(), "getRemoveAbandonedTimeout", pool))
                 .filter(seconds -> seconds > 0)
                 .map(Duration::ofSeconds);
@@ -54,7 +54,7 @@ final class KnownPools {
     }
 
     /** Only HikariCP is asked. The spare of another pool is already the first in line for its connections. */
-    static boolean hasIdleConnection(DataSource pool) {
+    static boolean isHikariWithIdleConnection(DataSource pool) {
         return pool instanceof HikariDataSource hikari
                 && hikari.isRunning()
                 && hikari.getHikariPoolMXBean().getIdleConnections() > 0;

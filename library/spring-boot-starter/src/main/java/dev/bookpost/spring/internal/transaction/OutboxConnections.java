@@ -128,7 +128,7 @@ public final class OutboxConnections implements AutoCloseable {
         }
         // Spring's router has already chosen the target.
         return sendsFromPrimaryOnly || routes
-                ? spares.getSecond(target)
+                ? spares.getSecondConnection(target)
                 : spares.getSecondOnSameRoute(target, new ThreadConnection(application));
     }
 

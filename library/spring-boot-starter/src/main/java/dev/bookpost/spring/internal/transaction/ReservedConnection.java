@@ -10,6 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class ReservedConnection extends AbstractDataSource implements AutoCloseab
 
     private static final Duration CHECK_PERIOD = Duration.ofSeconds(2);
     private static final int CHECK_TIMEOUT_SECONDS = 5;
+    private static final long CLOSE_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** A third of the shortest default of the known pools, for a pool that is behind a wrapper. */
     private static final Duration LONGEST_LIFETIME = Duration.ofSeconds(20);
@@ -41,22 +43,29 @@ final class ReservedConnection extends AbstractDataSource implements AutoCloseab
     private final DataSource pool;
     private final Duration longestWait;
     private final Runnable afterEachCheck;
+    private final Supplier<DataSource> successor;
     private final Thread keeper;
     private final BlockingQueue<Connection> idle = new ArrayBlockingQueue<>(1, true);
     private final Semaphore checkNow = new Semaphore(0);
     private final CountDownLatch firstCheck = new CountDownLatch(1);
 
+    /** Only the first caller in line polls, so that callers keep their order. */
+    private final Semaphore firstInLine = new Semaphore(1, true);
+
     /** It is either idle or lent. */
     private volatile @Nullable Connection reserved;
 
+    private volatile @Nullable String url;
     private volatile @Nullable Exception lastFailure;
     private volatile boolean closed;
     private long reservedAtNanos;
 
-    ReservedConnection(DataSource pool, Duration longestWait, Runnable afterEachCheck) {
+    /** The successor serves the callers that are still waiting when this is closed. */
+    ReservedConnection(DataSource pool, Duration longestWait, Runnable afterEachCheck, Supplier<DataSource> successor) {
         this.pool = pool;
         this.longestWait = longestWait;
         this.afterEachCheck = afterEachCheck;
+        this.successor = successor;
         keeper = Thread.ofPlatform()
                 .daemon()
                 .name("bookpost-spare-keeper")
@@ -80,23 +89,45 @@ final class ReservedConnection extends AbstractDataSource implements AutoCloseab
         }
     }
 
+    /** Whether the latest reserved connection had this URL. It is false if none could be reserved yet. */
+    boolean leadsTo(String database) {
+        return database.equals(url);
+    }
+
     @Override
     public Connection getConnection() throws SQLException {
         long deadline = System.nanoTime() + longestWait.toNanos();
         try {
-            while (true) {
-                Connection connection = idle.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-                if (connection == null) {
+            while (!closed) {
+                Connection connection = awaitIdle(deadline);
+                if (connection != null && isAlive(connection)) {
+                    return lend(connection);
+                } else if (connection != null) {
+                    discard(connection);
+                } else if (!closed) {
                     throw timedOut(longestWait, lastFailure);
                 }
-                if (isAlive(connection)) {
-                    return lend(connection);
-                }
-                discard(connection);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SQLException("Interrupted while waiting for a connection", e);
+        }
+        return successor.get().getConnection();
+    }
+
+    /** Returns null once the deadline has passed, or this is closed. */
+    private @Nullable Connection awaitIdle(long deadline) throws InterruptedException {
+        if (!firstInLine.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            return null;
+        }
+        try {
+            Connection connection = idle.poll();
+            while (connection == null && !closed && deadline - System.nanoTime() > 0) {
+                connection = idle.poll(CLOSE_CHECK_NANOS, TimeUnit.NANOSECONDS);
+            }
+            return connection;
+        } finally {
+            firstInLine.release();
         }
     }
 
@@ -153,7 +184,9 @@ final class ReservedConnection extends AbstractDataSource implements AutoCloseab
         boolean wasLost = reserved == null && !isFirst;
         if (reserved == null
                 || System.nanoTime() - reservedAtNanos >= lifetime().toNanos()) {
-            replaceWith(borrowLive());
+            Connection fresh = borrowLive();
+            url = Wrappers.urlOf(fresh);
+            replaceWith(fresh);
             reservedAtNanos = System.nanoTime();
             lastFailure = null;
             if (wasLost) {
@@ -163,7 +196,7 @@ final class ReservedConnection extends AbstractDataSource implements AutoCloseab
     }
 
     private Duration lifetime() {
-        return KnownPools.reclaimsAfter(pool)
+        return KnownPools.abandonedTimeout(pool)
                 .map(timeout -> timeout.dividedBy(3))
                 .filter(third -> third.compareTo(LONGEST_LIFETIME) < 0)
                 .orElse(LONGEST_LIFETIME);

@@ -54,15 +54,15 @@ final class SparePools implements AutoCloseable {
     }
 
     /** For a thread whose transaction or entity manager may hold a connection. It leads where a thread without a route would get to. */
-    Connection getSecond(DataSource dataSource) throws SQLException {
+    Connection getSecondConnection(DataSource dataSource) throws SQLException {
         return KnownPools.isKnown(Wrappers.poolBehind(dataSource))
                 ? getSecondOfPool(dataSource)
                 : OwnConnections.onNewThread(() -> spareFor(dataSource)).getConnection(); // which no router follows
     }
 
     /**
-     * Like {@link #getSecond}, but it keeps this thread's route. An unknown data source may be a router, which shows by the URL of
-     * the connection that the thread holds. If it holds none yet, only a spare of the pool that it unwraps to is known to be right.
+     * Like {@link #getSecondConnection}, but it keeps this thread's route. An unknown data source may be a router, which shows by the URL of
+     * the connection that the thread holds. If it holds none yet, it can safely wait for the data source itself.
      */
     Connection getSecondOnSameRoute(DataSource dataSource, ThreadConnection thread) throws SQLException {
         if (KnownPools.isKnown(Wrappers.poolBehind(dataSource))) {
@@ -71,10 +71,9 @@ final class SparePools implements AutoCloseable {
         Optional<String> held = thread.url();
         return Wrappers.asWritable(() -> {
             DataSource spares = spareFor(dataSource);
-            if (held.isPresent() || spares instanceof HikariDataSource) {
+            if (held.isPresent() && mayLeadTo(spares, held.get())) {
                 Connection spare = spares.getConnection();
-                String url = Wrappers.urlOf(spare);
-                if (held.orElse(url).equals(url)) {
+                if (held.get().equals(Wrappers.urlOf(spare))) {
                     return spare;
                 }
                 spare.close();
@@ -83,11 +82,16 @@ final class SparePools implements AutoCloseable {
         });
     }
 
+    /** A tenant must not wait for the reserved connection of another database, which may be unavailable. */
+    private static boolean mayLeadTo(DataSource spares, String url) {
+        return !(spares instanceof ReservedConnection connection) || connection.leadsTo(url);
+    }
+
     private Connection getSecondOfPool(DataSource dataSource) throws SQLException {
         try {
             return spareFor(dataSource).getConnection();
         } catch (SQLException noSpare) { // for example, the database is at its limit of connections
-            if (KnownPools.hasIdleConnection(Wrappers.poolBehind(dataSource))) {
+            if (KnownPools.isHikariWithIdleConnection(Wrappers.poolBehind(dataSource))) {
                 return dataSource.getConnection();
             }
             throw noSpare;
@@ -158,7 +162,12 @@ final class SparePools implements AutoCloseable {
         if (hikari.isEmpty()) {
             return reserved.computeIfAbsent(
                     pool,
-                    unused -> new ReservedConnection(pool, longestWait, () -> followRefresh(dataSource, pool)).start());
+                    unused -> new ReservedConnection(
+                                    pool,
+                                    longestWait,
+                                    () -> followRefresh(dataSource, pool),
+                                    () -> spareFor(dataSource))
+                            .start());
         }
         copies.forEach((original, copy) -> {
             if (original.isClosed() && copies.remove(original, copy)) {

@@ -54,12 +54,14 @@ record ThreadConnection(DataSource dataSource) {
         }
     }
 
-    /** Returns where the bound connection leads, if there is one. */
+    /** Returns where the connection leads that is bound, or that an open entity manager keeps between transactions. */
     Optional<String> url() throws SQLException {
-        return TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
-                        && holder.getConnectionHandle() != null
-                ? Optional.ofNullable(holder.getConnection().getMetaData().getURL())
-                : Optional.empty();
+        Optional<Connection> held =
+                TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
+                                && holder.getConnectionHandle() != null
+                        ? Optional.of(holder.getConnection())
+                        : new CallerTransaction(dataSource).connectionOfEntityManager();
+        return held.isPresent() ? Optional.ofNullable(held.get().getMetaData().getURL()) : Optional.empty();
     }
 
     /** Spring exposes this check only to subclasses. */

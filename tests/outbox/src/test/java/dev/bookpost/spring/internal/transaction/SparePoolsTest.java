@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -21,7 +23,13 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** While the application's pool is full, a spare connection must never make things worse than waiting for the pool. */
 class SparePoolsTest {
@@ -66,7 +74,7 @@ class SparePoolsTest {
     @Test
     void a_call_that_gets_no_spare_keeps_its_place_in_the_pools_queue() throws Exception {
         fillThePool();
-        Connection onlySpare = spares.getSecond(pool);
+        Connection onlySpare = spares.getSecondConnection(pool);
         try (onlySpare) {
             FutureTask<String> schema = readSchema(pool);
             Eventually.until(() -> waitingForPool() == 1);
@@ -79,7 +87,7 @@ class SparePoolsTest {
 
     @Test
     void a_call_that_gets_neither_fails_with_the_pools_own_error() throws SQLException {
-        Connection onlySpare = spares.getSecond(pool);
+        Connection onlySpare = spares.getSecondConnection(pool);
         // This is the shortest that HikariCP allows. A pool that has started would notice it only after 30 seconds.
         pool.setConnectionTimeout(250);
         try (onlySpare) {
@@ -107,9 +115,9 @@ class SparePoolsTest {
     void a_transaction_that_gets_no_spare_takes_an_idle_connection_of_the_pool() throws SQLException {
         pool.getConnection().close();
         pool.setConnectionTimeout(250);
-        Connection onlySpare = spares.getSecond(pool);
+        Connection onlySpare = spares.getSecondConnection(pool);
         try (onlySpare) {
-            held = spares.getSecond(pool);
+            held = spares.getSecondConnection(pool);
 
             assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isOne();
         }
@@ -130,9 +138,9 @@ class SparePoolsTest {
                 SparePools impatient = new SparePools(1, Duration.ofMillis(100))) {
             DataSource unknown = new DelegatingDataSource(full);
             List<ThrowingCallable> calls = List.of(
-                    () -> impatient.getSecond(full),
+                    () -> impatient.getSecondConnection(full),
                     () -> impatient.getPooledOrSpare(full),
-                    () -> impatient.getSecond(unknown),
+                    () -> impatient.getSecondConnection(unknown),
                     () -> impatient.getSecondOnSameRoute(unknown, new ThreadConnection(unknown)));
 
             for (ThrowingCallable call : calls) {
@@ -166,7 +174,7 @@ class SparePoolsTest {
     void a_reserved_connection_is_rolled_back_and_unusable_after_it_was_closed() throws SQLException {
         try (BasicDataSource dbcp = dbcp(1)) {
             spares.prepare(dbcp);
-            Connection first = spares.getSecond(dbcp);
+            Connection first = spares.getSecondConnection(dbcp);
             Jdbc.query(first, "create table note (id int)");
             first.setAutoCommit(false);
             Jdbc.query(first, "insert into note values (1)");
@@ -175,9 +183,105 @@ class SparePoolsTest {
 
             assertThat(first.isClosed()).isTrue();
             assertThatThrownBy(first::commit).isInstanceOf(SQLException.class);
-            try (Connection second = spares.getSecond(dbcp)) {
+            try (Connection second = spares.getSecondConnection(dbcp)) {
                 assertThat(second.getAutoCommit()).isTrue();
                 assertThat(Jdbc.query(second, "select id from note")).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void an_open_view_keeps_its_tenant_although_the_router_unwraps_to_the_default_pool() throws SQLException {
+        try (BasicDataSource tenant = tenant()) {
+            DataSource router = router(pool, tenant);
+
+            assertThat(secondUrlInOpenView(router, true)).isEqualTo(tenant.getUrl());
+            assertThat(secondUrlInOpenView(router, false)).isEqualTo(tenant.getUrl());
+        }
+    }
+
+    @Test
+    void an_open_view_gets_the_reserved_connection_of_a_full_pool_behind_a_wrapper() throws SQLException {
+        try (BasicDataSource dbcp = dbcp(2)) {
+            dbcp.setMaxWait(Duration.ZERO);
+            DataSource wrapper = new DelegatingDataSource(dbcp);
+            spares.prepare(wrapper);
+
+            assertThat(secondUrlInOpenView(wrapper, true)).isEqualTo(dbcp.getUrl());
+        }
+    }
+
+    @Test
+    void a_tenant_does_not_wait_for_the_default_database() throws SQLException {
+        try (BasicDataSource unavailable = dbcp(2);
+                BasicDataSource tenant = tenant();
+                Connection own = tenant.getConnection();
+                SparePools impatient = new SparePools(1, Duration.ofSeconds(5))) {
+            unavailable.setUrl(pool.getJdbcUrl() + ";IFEXISTS=TRUE");
+            DataSource router = router(unavailable, tenant);
+            impatient.prepare(router);
+            TransactionSynchronizationManager.bindResource(router, new ConnectionHolder(own));
+            try (Connection second = impatient.getSecondOnSameRoute(router, new ThreadConnection(router))) {
+                assertThat(second.getMetaData().getURL()).isEqualTo(tenant.getUrl());
+            } finally {
+                TransactionSynchronizationManager.unbindResource(router);
+            }
+        }
+    }
+
+    @Test
+    void a_call_that_waits_for_a_reserved_connection_moves_on_when_that_is_closed() throws Exception {
+        SparePools impatient = new SparePools(1, Duration.ofSeconds(5));
+        try (BasicDataSource dbcp = dbcp(2);
+                Connection onlySpare = impatient.getSecondConnection(dbcp)) {
+            FutureTask<Connection> call = new FutureTask<>(() -> impatient.getSecondConnection(dbcp));
+            Thread caller = Thread.ofPlatform().daemon().start(call);
+            Eventually.until(() -> caller.getState() == Thread.State.TIMED_WAITING);
+
+            impatient.close();
+
+            try (Connection second = call.get()) {
+                assertThat(second.isValid(0)).isTrue();
+                assertThat(onlySpare.isValid(0)).isTrue();
+            }
+        }
+    }
+
+    private BasicDataSource tenant() {
+        BasicDataSource tenant = dbcp(2);
+        tenant.setUrl("jdbc:h2:mem:" + UUID.randomUUID());
+        return tenant;
+    }
+
+    /** Routes the current thread to the tenant, but unwraps to the default pool. */
+    private static DataSource router(DataSource defaultPool, DataSource tenant) {
+        ThreadLocal<DataSource> route = ThreadLocal.withInitial(() -> defaultPool);
+        route.set(tenant);
+        return new DelegatingDataSource(defaultPool) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                return route.get().getConnection();
+            }
+        };
+    }
+
+    /** Binds an entity manager as open-in-view does. It keeps a connection from its first query on. */
+    private String secondUrlInOpenView(DataSource dataSource, boolean hasQueried) throws SQLException {
+        LocalContainerEntityManagerFactoryBean jpa = new LocalContainerEntityManagerFactoryBean();
+        jpa.setDataSource(dataSource);
+        jpa.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+        jpa.setManagedTypes(PersistenceManagedTypes.of());
+        jpa.afterPropertiesSet();
+        try (EntityManagerFactory factory = jpa.getObject();
+                EntityManager entities = factory.createEntityManager()) {
+            if (hasQueried) {
+                entities.createNativeQuery("select 1").getSingleResult();
+            }
+            TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(entities));
+            try (Connection second = spares.getSecondOnSameRoute(dataSource, new ThreadConnection(dataSource))) {
+                return second.getMetaData().getURL();
+            } finally {
+                TransactionSynchronizationManager.unbindResource(factory);
             }
         }
     }
