@@ -2,6 +2,7 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.FailedDetails;
+import dev.bookpost.application.booking.internal.HeldSessions;
 import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
@@ -75,8 +76,8 @@ public record Approvals(
         return waitsForAddress(member) && waitsForAddress(actor);
     }
 
-    /** What a member moves has to be approved as if it were new. */
-    BookingState stateOfMoved(Booking booking, Resource resource, Slot slot, Member member, Member actor) {
+    /** What a member moves has to be approved as if it were new, unless she takes the seat that is held for her. */
+    BookingState stateOfMoved(Transaction tx, Booking booking, Resource resource, Slot slot, Member member, Member actor) {
         if (!actor.role().runsDesk() && holdsForAddress(member, actor)) {
             // or a stranger could fill the mailbox with news of changes
             throw new Refusal(Code.EMAIL_UNCONFIRMED);
@@ -88,7 +89,10 @@ public record Approvals(
         if (booking.state().status() == Status.PENDING) { // not anew, or a time could be held for ever
             return held(Duration.between(now, booking.state().holdUntil()), slot, now);
         }
-        return actor.role().runsDesk() ? BookingState.confirmed(now) : stateFor(resource, slot, now);
+        boolean isApproved = actor.role().runsDesk()
+                || (resource.approval() == Approval.MANUAL
+                        && new HeldSessions(tx, now).startsFor(booking, resource).contains(slot.start()));
+        return isApproved ? BookingState.confirmed(now) : stateFor(resource, slot, now);
     }
 
     static boolean isAtLimit(List<Booking> ahead, Resource resource) {

@@ -129,7 +129,8 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
                 new OwnOverlaps(tx, tx.bookings().findAhead(member.id(), now), now).refuse(member, slot, id);
             }
             int unit = checks().unitFor(locks, actor, resource, slot, id);
-            Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
+            Booking moved =
+                    booking.movedTo(unit, slot, approvals.stateOfMoved(tx, booking, resource, slot, member, actor));
             BookingEvent event =
                     new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved, options.consent()));
             return result.of(locks::view, lifecycle().apply(locks, event));

@@ -9,6 +9,7 @@ import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Cancellation;
 import dev.bookpost.application.booking.internal.ChangeConsent;
+import dev.bookpost.application.booking.internal.HeldSessions;
 import dev.bookpost.application.booking.internal.SeriesEmails;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.series.SeriesConflicts.Conflict;
@@ -32,6 +33,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +113,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         List<Booking> booked = new ArrayList<>();
         List<Conflict> conflicts = new ArrayList<>();
         List<Booking> upcoming = new ArrayList<>(locks.tx().bookings().findAhead(member.id(), clock.instant()));
+        Set<Instant> held = heldStarts(locks, first.resourceId(), upcoming);
         int dates = rules.hours().days().weeksFrom(firstStart.toLocalDate(), weeks);
         for (int week = 0; week < dates; week++) {
             ZonedDateTime start = firstStart.plusWeeks(week);
@@ -119,7 +123,9 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
             Occupancy occupancy = seats.occupancy(first.resourceId(), slot);
             Optional<Code> objection =
                     skippedByClockChange ? Optional.of(Code.OFF_GRID) : seats.objectionTo(request, occupancy, upcoming);
-            if (objection.isPresent() || !WaitlistPriority.admit(locks, request, occupancy, Set.of())) {
+            if (held.contains(slot.start())) {
+                conflicts.add(new Conflict(start.toLocalDate(), slot, Code.ALREADY_BOOKED));
+            } else if (objection.isPresent() || !WaitlistPriority.admit(locks, request, occupancy, Set.of())) {
                 conflicts.add(new Conflict(start.toLocalDate(), slot, objection.orElse(Code.SLOT_TAKEN)));
             } else {
                 BookingState state = seats.initialState(first.actor(), first.resourceId(), slot);
@@ -129,6 +135,16 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         }
         return new BookedSeries(id, booked, conflicts);
     }
+
+    /** Returns the sessions that hold a seat for one of her bookings. She would pay twice for booking them. */
+    private Set<Instant> heldStarts(BookingLocks locks, UUID resourceId, List<Booking> upcoming) {
+        HeldSessions held = new HeldSessions(locks.tx(), clock.instant());
+        Resource resource = locks.resource(resourceId);
+        return upcoming.stream()
+                .flatMap(booking -> held.startsFor(booking, resource).stream())
+                .collect(Collectors.toSet());
+    }
+
     /**
      * Cancels this date and all later ones that have not started. The cancellation deadline applies if the member
      * cancels, or asked staff to.

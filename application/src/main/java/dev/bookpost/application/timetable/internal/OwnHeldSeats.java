@@ -1,18 +1,14 @@
 package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.booking.Bookings.Visit;
-import dev.bookpost.domain.Transaction;
+import dev.bookpost.application.booking.internal.HeldSessions;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
-import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -33,13 +29,9 @@ public record OwnHeldSeats(Transactions transactions, Clock clock) {
     public List<Seat> among(List<Visit> upcoming) {
         Instant now = clock.instant();
         List<Visit> dropped = upcoming.stream()
-                .filter(visit -> visit.resource().isClass() && !visit.resource().archived())
-                .filter(visit -> visit.booking().slot().start().isAfter(now)
-                        && !visit.booking().details().offered())
-                .filter(visit ->
-                        !visit.resource().hasSessionAt(visit.booking().slot().start()))
+                .filter(visit -> HeldSessions.isAtOldTime(visit.booking(), visit.resource(), now))
                 .toList();
-        return dropped.isEmpty() ? List.of() : transactions.call(tx -> read(tx, dropped));
+        return dropped.isEmpty() ? List.of() : transactions.call(tx -> read(new HeldSessions(tx, now), dropped));
     }
 
     /** Returns her seats in one resource, by the start of the new session. */
@@ -62,21 +54,10 @@ public record OwnHeldSeats(Transactions transactions, Clock clock) {
         return among(upcoming).stream().collect(Collectors.toMap(Seat::start, Seat::booking, (first, second) -> first));
     }
 
-    private static List<Seat> read(Transaction tx, List<Visit> dropped) {
-        Map<UUID, List<Successor>> successors = new HashMap<>();
-        List<Seat> seats = new ArrayList<>();
-        for (Visit visit : dropped) {
-            Resource resource = visit.resource();
-            successors
-                    .computeIfAbsent(resource.id(), InternalRepositories.of(tx).schedules()::successors)
-                    .stream()
-                    .filter(next -> !next.cancelled()
-                            && next.oldStart().equals(visit.booking().slot().start()))
-                    .map(Successor::newStart)
-                    .filter(start ->
-                            resource.hasSessionAt(start) && !resource.rules().isClosed(resource.sessionAt(start)))
-                    .forEach(start -> seats.add(new Seat(visit.booking(), start)));
-        }
-        return seats;
+    private static List<Seat> read(HeldSessions held, List<Visit> dropped) {
+        return dropped.stream()
+                .flatMap(visit -> held.startsFor(visit.booking(), visit.resource()).stream()
+                        .map(start -> new Seat(visit.booking(), start)))
+                .toList();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.ClockFixture;
+import dev.bookpost.tests.booking.TestStudio;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,5 +71,27 @@ class OwnHeldSeatTest extends ClockFixture {
         assertThat(email(bo, "booking-changed"))
                 .contains("Nothing else has changed")
                 .doesNotContain("overlaps");
+    }
+
+    @Test
+    void a_series_skips_the_dates_on_which_her_seat_is_held() {
+        edit(yoga, "'capacity': 5, 'hours': {'tue': '17:00-18:00'}");
+        String weekly = TestStudio.request(yoga, 41, 42).replace("}", ", 'weeks': 2, 'skipConflicts': true}");
+
+        ann.client().post("/api/series", weekly).expect(201);
+
+        assertThat(visitsUsed(ann)).as("her old booking and the second week").isEqualTo(2);
+    }
+
+    @Test
+    void taking_her_held_seat_needs_no_second_approval() {
+        edit(yoga, "'approval': 'manual', 'hours': {'tue': '17:00-18:00'}");
+
+        ann.submit(choice(yoga, 41) + "&move=" + booking, "late=0");
+        assertThat(read(booking).text("start")).isEqualTo(TestStudio.at(41).toString());
+        assertThat(read(booking).text("status")).isEqualTo("CONFIRMED");
+
+        ann.submit(choice(yoga, 41 + WEEK) + "&move=" + booking, "late=0");
+        assertThat(read(booking).text("status")).isEqualTo("PENDING");
     }
 }
