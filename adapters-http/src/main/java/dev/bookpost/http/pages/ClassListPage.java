@@ -229,7 +229,18 @@ record ClassListPage(Pages pages) {
         }
 
         boolean offersCancellingAfterwards() {
-            return takesCorrections() || wasRefused("");
+            return takesCorrections() || canReturnVisit() || wasRefused("");
+        }
+
+        /** A closure that was added after the session has not returned the visit of a late cancellation. */
+        private boolean canReturnVisit() {
+            Page page = form().page();
+            return resource != null
+                    && page.runsDesk()
+                    && Register.isOpenForCorrections(span, page.now())
+                    && rows.stream()
+                            .map(row -> row.booked().booking())
+                            .anyMatch(booking -> booking.slot().equals(span) && Register.isChargedAsLate(booking));
         }
 
         boolean hasAttendees() {

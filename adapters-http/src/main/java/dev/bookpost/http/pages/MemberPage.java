@@ -15,6 +15,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.studio.internal.Register;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
@@ -78,7 +79,8 @@ record MemberPage(Pages pages) {
         Member member = useCases.accounts().get(reader, ResourcePages.id(ctx));
         List<Resource> passResources = useCases.resources().all(reader).stream()
                 .filter(resource -> resource.requirements().pass() && !resource.archived())
-                .filter(resource -> !resource.ownRules().hasEnded(form.page().now()))
+                .filter(resource ->
+                        Register.canStillCharge(resource, form.page().now()))
                 .toList();
         return new View(
                 form,

@@ -63,13 +63,14 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
 
     /** Excuses those of the locked bookings that qualify. */
     void excuse(BookingLocks locks, List<Booking> bookings) {
-        for (Booking booking : bookings) {
-            if (ChangePolicy.isExcusedByClosure(
-                    booking, locks.resource(booking.resourceId()), closedSince, lifecycle.now())) {
-                new PassExtension(locks.tx(), locks.lifecycle().now())
-                        .keepUsable(booking, locks.resource(booking.resourceId()));
-                locks.seats().excuse(booking);
-            }
+        bookings.forEach(booking -> excuse(locks, booking, locks.resource(booking.resourceId())));
+    }
+
+    /** Excuses a locked booking if it qualifies by this resource's closures, which need not be stored. */
+    void excuse(BookingLocks locks, Booking booking, Resource resource) {
+        if (ChangePolicy.isExcusedByClosure(booking, resource, closedSince, lifecycle.now())) {
+            new PassExtension(locks.tx(), locks.lifecycle().now()).keepUsable(booking, resource);
+            locks.seats().excuse(booking);
         }
     }
 }

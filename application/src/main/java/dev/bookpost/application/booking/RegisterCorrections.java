@@ -94,9 +94,15 @@ record RegisterCorrections(Transactions transactions, BookingLifecycle lifecycle
             BookingLocks locks = new BookingLocks(tx, lifecycle);
             locks.lockResources(Stream.of(resourceId));
             Resource resource = locks.resource(resourceId);
-            List<Booking> found = List.copyOf(tx.bookings()
+            Map<Boolean, List<Booking>> bySession = tx
+                    .bookings()
                     .withMembers(new Filter(null, resourceId, null, slot.start(), slot.end()))
-                    .keySet());
+                    .keySet()
+                    .stream()
+                    .collect(Collectors.groupingBy(booking -> booking.slot().equals(slot)
+                            || ChangePolicy.currentTime(resource, booking.slot())
+                                    .equals(slot)));
+            List<Booking> found = bySession.getOrDefault(true, List.of());
             refuseUnlessOpen(slot, Register.isSession(resource, slot, found));
             if (found.stream().anyMatch(booking -> booking.state().isLive() && ChangePolicy.isAttended(booking))) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.register.present");
@@ -104,8 +110,9 @@ record RegisterCorrections(Transactions transactions, BookingLifecycle lifecycle
             if (reason == null) {
                 throw new Refusal(Map.of("reason", "fault.missing"));
             }
-            locks.save(resource.closedDuring(
-                    slot, slot.start())); // as of its start, or a full list would drop the new closure
+            // As of its start, or a full list would drop the new closure.
+            Register.partToClose(slot, bySession.getOrDefault(false, List.of()))
+                    .ifPresent(part -> locks.save(resource.closedDuring(part, slot.start())));
             lifecycle.lockWithWaiting(locks, found.stream().map(Booking::memberId), Freed.seatsOf(found));
             return cancel(locks, found.stream().map(locks::lock).toList(), slot, reason);
         });
@@ -114,7 +121,10 @@ record RegisterCorrections(Transactions transactions, BookingLifecycle lifecycle
     private int cancel(BookingLocks locks, List<Booking> bookings, Slot slot, String reason) {
         Map<Boolean, List<Booking>> byLive = bookings.stream()
                 .collect(Collectors.groupingBy(booking -> booking.state().isLive()));
-        new ClosureRefunds(lifecycle, slot.start()).excuse(locks, byLive.getOrDefault(false, List.of()));
+        ClosureRefunds refunds = new ClosureRefunds(lifecycle, slot.start());
+        for (Booking ended : byLive.getOrDefault(false, List.of())) {
+            refunds.excuse(locks, ended, locks.resource(ended.resourceId()).closedDuring(slot, slot.start()));
+        }
         List<Booking> live = byLive.getOrDefault(true, List.of());
         BookingState cancelled = BookingState.cancelled(BookingState.Actor.OPERATOR, reason, lifecycle.now());
         // Nobody is a no-show in a class that did not take place.

@@ -5,12 +5,14 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,7 +25,10 @@ import org.jspecify.annotations.NullMarked;
 public record PassExtension(Transaction tx, Instant now) {
     private static final int MAX_WEEKS = 52;
 
-    /** Extends the booking's pass, if it ends earlier, to the next week in which the same time is ahead and not closed. */
+    /**
+     * Extends the booking's pass, if it ends earlier, to the next week in which the same time is ahead and not closed. If the class
+     * was postponed, the pass lasts at least until its first session.
+     */
     public void keepUsable(Booking booking, Resource resource) {
         for (Pass pass : new BookingFacts(tx).passes(List.of(booking))) {
             LocalDate lastDay = nextChance(booking.slot(), resource.rules());
@@ -50,7 +55,22 @@ public record PassExtension(Transaction tx, Instant now) {
                 && !isOpen(rules.repeatAt(start.plusWeeks(weeks).toInstant(), missed), rules)) {
             weeks++;
         }
-        return start.plusWeeks(weeks).toLocalDate();
+        LocalDate sameTime = start.plusWeeks(weeks).toLocalDate();
+        return firstSessionIfPostponed(start.toLocalDate(), rules)
+                .filter(sameTime::isBefore)
+                .orElse(sameTime);
+    }
+
+    private Optional<LocalDate> firstSessionIfPostponed(LocalDate missed, TimeRules rules) {
+        DayRange days = rules.hours().days();
+        LocalDate first = days.startingFrom(missed);
+        if (first.equals(missed)) {
+            return Optional.empty();
+        }
+        return first.datesUntil(first.plusWeeks(MAX_WEEKS))
+                .takeWhile(days::includes)
+                .filter(day -> rules.scheduledOn(day).stream().anyMatch(slot -> isOpen(slot, rules)))
+                .findFirst();
     }
 
     private boolean isOpen(Slot slot, TimeRules rules) {

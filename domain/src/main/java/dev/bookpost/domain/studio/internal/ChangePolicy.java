@@ -71,14 +71,19 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
      */
     public static boolean isExcusedByClosure(Booking booking, Resource resource, Instant closedSince, Instant now) {
         BookingDetails details = booking.details();
-        boolean missed = booking.state().status() == Status.CONFIRMED
-                && !booking.slot().start().isAfter(now)
-                && details.passId() != null;
-        return (details.cancelledLate() || missed)
+        return (details.cancelledLate() || isMissed(booking, resource, now))
                 && !details.waived()
                 && !isAttended(booking)
                 && booking.slot().end().isAfter(closedSince)
                 && resource.isCalledOff(booking.slot(), closedSince);
+    }
+
+    /** A booking without a pass has no visit to return, but only its excuse records that the class's days left it out. */
+    private static boolean isMissed(Booking booking, Resource resource, Instant now) {
+        Instant start = booking.slot().start();
+        return booking.state().status() == Status.CONFIRMED
+                && !start.isAfter(now)
+                && (booking.details().passId() != null || !resource.ownRules().isWithinDays(start));
     }
 
     /**

@@ -5,7 +5,9 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** How long staff can correct what happened in a session: who came, and whether it took place. */
@@ -30,5 +32,38 @@ public final class Register {
     public static boolean tookPlace(Resource resource, Slot slot, List<Booking> bookings, Instant now) {
         return !resource.isCalledOff(slot)
                 || bookings.stream().anyMatch(booking -> !ChangePolicy.isCalledOff(booking, resource, now));
+    }
+
+    /**
+     * Returns the part of a session that can be closed without calling off the bookings that overlap it, if there is one. For example,
+     * that is 10:00 to 10:30 if the session lasts until 11:00 and another booking starts at 10:30.
+     */
+    public static Optional<Slot> partToClose(Slot session, List<Booking> overlapping) {
+        Instant start = session.start();
+        Instant end = session.end();
+        for (Booking booking : overlapping) {
+            Slot other = booking.slot();
+            if (!booking.state().isLive() && !booking.details().cancelledLate()) {
+                continue;
+            }
+            if (other.start().isAfter(session.start())) {
+                end = Collections.min(List.of(end, other.start()));
+            } else {
+                start = Collections.max(List.of(start, other.end()));
+            }
+        }
+        return start.isBefore(end) ? Optional.of(new Slot(start, end)) : Optional.empty();
+    }
+
+    /** Whether a session of the resource's last day can still be corrected, or that day has not passed. */
+    public static boolean canStillCharge(Resource resource, Instant now) {
+        return !resource.ownRules().hasEnded(now.minus(OPEN_AFTER_THE_END));
+    }
+
+    /** Whether a late cancellation still uses its member's visit. */
+    public static boolean isChargedAsLate(Booking booking) {
+        return booking.details().cancelledLate()
+                && booking.details().passId() != null
+                && !booking.details().waived();
     }
 }

@@ -210,4 +210,37 @@ class CorrectionsTest extends ClockFixture {
 
         assertThat(addToClass(yoga, 14, bo)).contains("Added and marked present");
     }
+
+    @Test
+    void bookings_that_only_overlap_the_session_are_left_alone() {
+        UUID gym = STUDIO.resource("'capacity': 3, 'lengths': [60], 'everyMinutes': 30, 'requiresPass': true");
+        String missed = book(ann, gym, 14);
+        String halfAnHourLater = TestStudio.request(gym, 14, 15).replace(":00:00Z", ":30:00Z");
+        String next =
+                bo.client().post("/api/bookings", halfAnHourLater).expect(201).text("id");
+        passTo(TestStudio.at(15));
+
+        DESK.submit(classList(gym, 14), "reason=The door was locked");
+
+        assertThat(List.of(missed, next)).map(id -> read(id).text("status")).containsExactly("CANCELLED", "CONFIRMED");
+        assertThat(read(next).json().has("calledOff")).isFalse();
+        passTo(TestStudio.at(16));
+        assertThat(List.of(visitsUsed(ann), visitsUsed(bo))).containsExactly(0, 1);
+    }
+
+    @Test
+    void a_later_closure_does_not_hide_the_form_while_a_visit_is_charged() {
+        String booking = book(ann, yoga, 14);
+        passTo(TestStudio.at(13));
+        ann.client().post("/api/bookings/" + booking + "/cancel", "{}").expect(200);
+        passTo(TestStudio.at(16));
+        edit(yoga, "'closures': [{'from': '2027-03-01', 'to': '2027-03-02'}]");
+        assertThat(visitsUsed(ann)).isOne();
+
+        assertThat(DESK.page(list)).contains("Record that it " + DID_NOT_TAKE_PLACE);
+        sayItDidNotTakePlace();
+
+        assertThat(visitsUsed(ann)).isZero();
+        assertThat(DESK.page(list)).doesNotContain("Record that it " + DID_NOT_TAKE_PLACE);
+    }
 }

@@ -355,4 +355,42 @@ class FirstAndLastDayTest extends ClockFixture {
         assertThat(saveWorkshop("seen=" + seen, "firstDay=2027-03-13", "lastDay=2027-03-13"))
                 .contains("have changed since");
     }
+
+    @Test
+    void a_pass_that_ends_on_the_old_date_lasts_until_the_postponed_workshop() {
+        Person dan = STUDIO.member("Dan");
+        OWNER.post(passesOf(dan), "{'visits': 1, 'validUntil': '2027-03-13'}").expect(201);
+        String booking = book(dan, workshop, SATURDAY);
+        edit(workshop, days("04-08", "04-10"));
+
+        dan.submit(choice(workshop, SATURDAY + 4 * WEEK) + "&move=" + booking, "late=0");
+
+        assertThat(OWNER.get(passesOf(dan)).json().at("/items/0/validUntil").asText())
+                .isEqualTo("2027-04-10");
+        assertThat(read(booking).text("start"))
+                .isEqualTo(TestStudio.at(SATURDAY + 4 * WEEK).toString());
+    }
+
+    @Test
+    void the_pass_form_offers_an_ended_workshop_while_it_can_be_corrected() {
+        String page = "/studio/members/" + ann.member().id();
+
+        passTo(TestStudio.at(SATURDAY + WEEK));
+        assertThat(DESK.page(page)).contains(workshop.toString());
+        passTo(TestStudio.at(SATURDAY + WEEK + 24));
+        assertThat(DESK.page(page)).doesNotContain(workshop.toString());
+    }
+
+    @Test
+    void a_postponed_workshop_that_needs_no_pass_stays_called_off() {
+        edit(workshop, "'requiresPass': false");
+        String booking = book(ann, workshop, SATURDAY);
+        edit(workshop, days("04-10", "04-10"));
+
+        passTo(TestStudio.at(SATURDAY + 2));
+
+        assertThat(calledOff(List.of(booking))).containsOnly(true);
+        assertThat(DESK.page("/studio/week?week=2027-03-08")).doesNotContain(">Workshop<");
+        assertThat(DESK.page(classList(workshop, SATURDAY))).doesNotContain("Add as present");
+    }
 }
