@@ -3,14 +3,20 @@ package dev.bookpost.tests.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.bootstrap.Inbox;
+import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.jdbc.Sql;
+import dev.bookpost.tests.upgrade.ReleasedDatabase;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A request and a waitlist offer are open at the backup, and both have run out by the time that it is restored. */
 @Tag("slow")
@@ -119,6 +126,20 @@ class RestoredStudioTest {
         assertThat(database.count("email_outbox where dead")).isZero();
         assertThat(database.count("outbox_control where restored")).isOne();
         assertThat(database.count("booking where status = 'PENDING'")).isEqualTo(2);
+    }
+
+    @Tag("full")
+    @Tag("servers")
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "FORMAT_.*")
+    void no_email_is_set_aside_in_a_dump_of(ReleasedDatabase format) {
+        Sql database = format.load();
+        try (HikariDataSource pool = Jdbc.pool(database.url(), 2)) {
+            Migrations.migrate(pool);
+            RestoreCheck.of(new JooqOutboxStore(pool, null)).require();
+        }
+
+        assertThat(database.count("outbox_control where restored_at is null")).isOne();
     }
 
     @Test

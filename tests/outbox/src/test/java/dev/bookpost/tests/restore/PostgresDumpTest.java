@@ -1,16 +1,8 @@
 package dev.bookpost.tests.restore;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.Dispatcher;
-import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
-import dev.bookpost.db.Migrations;
-import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
-import dev.bookpost.tests.jdbc.Jdbc;
-import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.jdbc.SystemServers;
 import dev.bookpost.tests.network.Ports;
 import dev.bookpost.tests.upgrade.ReleasedDatabase;
@@ -96,17 +88,5 @@ class PostgresDumpTest extends DumpContract {
         return Stream.of(ReleasedDatabase.values())
                 .filter(format -> format.name().startsWith("LIBRARY"))
                 .map(format -> Named.of(format.name(), () -> format.load().url()));
-    }
-
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "FORMAT_.*")
-    void no_email_is_set_aside_in_the_services_dump_of(ReleasedDatabase format) {
-        Sql database = format.load();
-        try (HikariDataSource pool = Jdbc.pool(database.url(), 2)) {
-            Migrations.migrate(pool);
-            RestoreCheck.of(new JooqOutboxStore(pool, null)).require();
-        }
-
-        assertThat(database.count("outbox_control where restored_at is null")).isOne();
     }
 }
