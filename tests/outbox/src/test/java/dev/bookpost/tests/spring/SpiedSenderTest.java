@@ -117,6 +117,19 @@ class SpiedSenderTest extends SpringHost {
         awaitKeptFromTheServer(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_spy_without_an_instance_is_captured_too(boolean isConstructed) {
+        JavaMailSenderImpl spy = isConstructed
+                ? Mockito.spy(JavaMailSenderImpl.class)
+                : Mockito.mock(JavaMailSenderImpl.class, Mockito.CALLS_REAL_METHODS);
+        start(connected(spy), Restriction.CAPTURE);
+
+        spy.send(message(ANN));
+
+        awaitKeptFromTheServer(1);
+    }
+
     @Test
     void an_allowed_recipient_is_reached_through_the_spys_own_server() {
         usesMailProperties = false;

@@ -2,6 +2,7 @@ package dev.bookpost.spring.internal.sender;
 
 import static java.util.Objects.requireNonNull;
 
+import java.lang.reflect.Method;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.BeanWrapperImpl;
@@ -20,7 +21,9 @@ final class Mocks {
     /** Whether the calls that are not stubbed reach a real object. */
     static boolean isSpy(Object bean) {
         return settingsOf(bean)
-                .filter(settings -> settings.getPropertyValue("spiedInstance") != null || delegates(settings))
+                .filter(settings -> settings.getPropertyValue("spiedInstance") != null
+                        || delegates(settings)
+                        || callsRealMethods(settings))
                 .isPresent();
     }
 
@@ -28,6 +31,14 @@ final class Mocks {
     static Class<?> spiedClass(Object spy) {
         BeanWrapperImpl settings = settingsOf(spy).orElseThrow();
         return delegates(settings) ? Object.class : (Class<?>) requireNonNull(settings.getPropertyValue("typeToMock"));
+    }
+
+    /** As after {@code spy(SomeClass.class)}. An interface has no sending code to call. */
+    private static boolean callsRealMethods(BeanWrapperImpl settings) {
+        return settings.getPropertyValue("defaultAnswer") instanceof Enum<?> answer
+                && answer.name().equals("CALLS_REAL_METHODS")
+                && settings.getPropertyValue("typeToMock") instanceof Class<?> type
+                && !type.isInterface();
     }
 
     private static boolean delegates(BeanWrapperImpl settings) {
@@ -39,10 +50,13 @@ final class Mocks {
         try {
             Class<?> mockito =
                     Class.forName("org.mockito.Mockito", true, bean.getClass().getClassLoader());
-            BeanWrapperImpl details = new BeanWrapperImpl(
-                    mockito.getMethod("mockingDetails", Object.class).invoke(null, bean));
-            return Boolean.TRUE.equals(details.getPropertyValue("mock"))
-                    ? Optional.of(new BeanWrapperImpl(requireNonNull(details.getPropertyValue("mockCreationSettings"))))
+            Method mockingDetails = mockito.getMethod("mockingDetails", Object.class);
+            Object details = mockingDetails.invoke(null, bean);
+            Class<?> type = mockingDetails.getReturnType();
+            // As a bean property, "mock" would be isMock or getMock, whichever the JVM happens to list first.
+            return Boolean.TRUE.equals(type.getMethod("isMock").invoke(details))
+                    ? Optional.of(new BeanWrapperImpl(requireNonNull(
+                            type.getMethod("getMockCreationSettings").invoke(details))))
                     : Optional.empty();
         } catch (ReflectiveOperationException | LinkageError notInATest) {
             return Optional.empty();

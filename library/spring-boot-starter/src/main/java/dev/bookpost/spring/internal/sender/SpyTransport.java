@@ -39,7 +39,10 @@ public final class SpyTransport extends Transport {
                 JavaMailSenderImpl.class,
                 field -> {
                     ReflectionUtils.makeAccessible(field);
-                    field.set(copy, field.get(spy));
+                    Object value = field.get(spy);
+                    if (value != null) { // a partial mock's constructor has not run
+                        field.set(copy, value);
+                    }
                 },
                 ReflectionUtils.COPYABLE_FIELDS);
         return copy;
