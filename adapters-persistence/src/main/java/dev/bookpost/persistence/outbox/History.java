@@ -26,6 +26,11 @@ final class History {
             .filter(field -> !field.equals(EMAIL_HISTORY.DISMISSED_AT))
             .toArray(Field<?>[]::new);
 
+    /** Leaves out the mark of a restore, for the same reason. */
+    private static final Field<?>[] RETURNED = EMAIL_OUTBOX.fieldStream()
+            .filter(field -> !field.equals(EMAIL_OUTBOX.SET_ASIDE_AT))
+            .toArray(Field<?>[]::new);
+
     /** For mails that end while they may be in somebody's hands. */
     static int receive(DSLContext db, Condition which, MailState state, Reason reason) {
         Field<Boolean> mayHaveArrived = field(condition(FINISHED.UNCERTAIN).or(FINISHED.LEASE.isNotNull()));
@@ -39,7 +44,7 @@ final class History {
     static Query moveQuery(
             DSLContext db, Condition which, Field<String> state, Field<String> reason,
             Field<Integer> attempts, Field<Boolean> uncertain, Field<JSONB> log) {
-        return db.with(name("finished").as(db.deleteFrom(EMAIL_OUTBOX).where(which).returning()))
+        return db.with(name("finished").as(db.deleteFrom(EMAIL_OUTBOX).where(which).returningResult(RETURNED)))
                 .insertInto(EMAIL_HISTORY)
                 .columns(FROM_THE_OUTBOX)
                 .select(select(
