@@ -16,3 +16,6 @@
 -keepattributes SourceFile,LineNumberTable,Signature,Exceptions
 -keepattributes InnerClasses,EnclosingMethod,NestHost,NestMembers,Record,PermittedSubclasses
 -keepattributes RuntimeVisibleAnnotations,AnnotationDefault
+
+# Our generated tables carry this annotation, and nothing else refers to it.
+-keep @interface dev.bookpost.shaded.jooq.PlainSQL

@@ -42,13 +42,14 @@ class ReleasedBackupTest {
             Files.copy(original, backup);
         }
         Sql upgraded = release.loadUnshifted();
-        // A restore deliberately changes the tables that are left out here.
+        // A restore deliberately changes the tables and the column that are left out here.
         List<String> queries = upgraded.column("""
                 select format('select row(%s) from %I', string_agg(quote_ident(column_name), ', '), table_name)
                 from information_schema.columns join pg_tables on (schemaname, tablename) = (table_schema, table_name)
                 where table_schema = 'public'
                     and table_name !~ '^(flyway_.*|email_outbox|outbox_control|outbox_dispatcher|outbox_provider|member_token)$'
                     and table_name not in ('api_token', 'studio_event', 'event_webhook')
+                    and (table_name, column_name) <> ('booking', 'hold_until')
                 group by table_name""");
         Cli.on(upgraded.url(), "migrate").succeeded();
 
@@ -62,6 +63,9 @@ class ReleasedBackupTest {
         for (String query : queries) {
             assertThat(restored.column(query)).as(query).containsExactlyInAnyOrderElementsOf(upgraded.column(query));
         }
+        assertThat(restored.count("booking where hold_until < least(now(), starts_at)"))
+                .as("open requests have their time again")
+                .isZero();
         if (release.includes(ReleasedDatabase.FORMAT_8)) {
             assertTokensEndAndEventsContinue(restored, upgraded);
         }
