@@ -1,4 +1,5 @@
 # For Prometheus. Each alert leads to what to do about it.
+# Test any changes with: promtool test rules ops/alerts.test.yml
 groups:
   - name: bookpost
     rules:

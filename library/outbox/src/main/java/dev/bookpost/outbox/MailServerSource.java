@@ -9,6 +9,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>All emails use the current server, including those that are already queued. So it cannot choose a server for each tenant.
  *
+ * <p>The source is called on a background thread, outside any transaction, and its answer is reused for three seconds. If it returns
+ * nothing, throws or takes over five seconds, emails wait or take the fallback. There is no further call until it returns. A lost reply
+ * can cause a duplicate even with Resend, because the retry may reach another account.
+ *
  * <p>The source must be ready at {@code open()} or {@code start()}, or in Spring Boot before the runners. New TLS or OAuth
  * objects with otherwise equal settings are used after the next failure. They end no pause, because repeated failed logins
  * can get your host banned.

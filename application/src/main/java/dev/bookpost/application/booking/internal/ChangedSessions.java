@@ -31,6 +31,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Carries a class's cancelled dates, seats and substitutes to its new hours, in the transaction that saves them. Where
  * the new time is uncertain, every candidate is cancelled or held until staff move the bookings.
+ *
+ * <p>A start that stays keeps its own bookings: if 12:00 and 13:00 become 13:00 and 14:00, then 14:00 replaces 12:00. Every new session
+ * within three days is a candidate. One that was already open to everyone before the edit holds no seats.
  */
 @NullMarked
 public record ChangedSessions(Transaction tx, Resource before, Resource after, Instant now) {

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For example, a receipt bounces at 9:00, and last night's backup is restored at 11:00. The bounce is read again, and an operator
  * resends the receipt at 11:30. The report is dated 9:00, so the receipt counts as sent. A report that is dated 11:31, or has no date and
- * is read at 11:31, makes it undelivered.
+ * is read at 11:31, makes it undelivered. A report's date is its {@code Arrival-Date}, or else its {@code Date}. A provider's event is
+ * judged by its time only if it has another message id than the last attempt.
  */
 @NullMarked
 public record LastAttempt(Instant enqueuedAt, Instant startedAt) {
