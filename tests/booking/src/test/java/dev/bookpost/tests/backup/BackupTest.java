@@ -137,7 +137,8 @@ class BackupTest {
     void a_restore_advises_repeating_later_changes_before_resuming() {
         assertThat(Cli.on(Sql.emptyDatabase().url(), "restore", backup.toString())
                         .succeeded())
-                .containsSubsequence("made after the backup", "docs/booking/backup.md#restore", "outbox resume");
+                .containsSubsequence(
+                        "made after the backup", "docs/operating/restore.md#the-booking-service", "outbox resume");
     }
 
     @Test

@@ -74,6 +74,28 @@ class LinksTest {
                         .exists());
     }
 
+    @Test
+    void headings_that_a_release_names_keep_their_anchor() throws IOException {
+        for (String link : List.of(
+                "booking/api.md#the-webhook",
+                "booking/backup.md#restore",
+                "failover.md#monitoring",
+                "operating/smtp.md#changing-the-server-at-run-time",
+                "operations.md#an-email-arrived-twice",
+                "operations.md#an-email-did-not-arrive",
+                "operations.md#dead-emails",
+                "operations.md#emails-are-delayed",
+                "operations.md#expired-emails",
+                "operations.md#sending-has-stopped",
+                "operations.md#undelivered-emails",
+                "spring.md#druids-wall-filter",
+                "using/library.md#a-project-on-java-17")) {
+            assertThat(leadsSomewhere(Shell.PROJECT.resolve("docs/README.md"), link))
+                    .as(link)
+                    .isTrue();
+        }
+    }
+
     private static List<Path> sources(Path path) throws IOException {
         if (!Files.isDirectory(path)) {
             return List.of(path);
