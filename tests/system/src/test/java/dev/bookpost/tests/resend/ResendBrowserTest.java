@@ -314,7 +314,7 @@ class ResendBrowserTest {
         String room = owner.post("/api/resources", "{'name': 'Yoga', 'capacity': 30}")
                 .expect(201)
                 .text("id");
-        List<String> bookings = IntStream.rangeClosed(0, EMAILS)
+        List<String> bookings = IntStream.range(0, EMAILS + 2)
                 .mapToObj(number -> {
                     String member = owner.post(
                                     "/api/members",
@@ -328,9 +328,11 @@ class ResendBrowserTest {
                             .text("id");
                 })
                 .toList();
-        owner.post("/api/bookings/" + bookings.getLast() + "/cancel", "").expect(200);
+        for (String cancelled : bookings.subList(EMAILS, EMAILS + 2)) {
+            owner.post("/api/bookings/" + cancelled + "/cancel", "").expect(200);
+        }
         Eventually.until(() ->
-                database.count("email_bounce join email on id = email_id where kind like 'booking-%'") == EMAILS + 2);
+                database.count("email_bounce join email on id = email_id where kind like 'booking-%'") == EMAILS + 4);
         fixTheCause();
 
         Chromium browser =
@@ -338,6 +340,7 @@ class ResendBrowserTest {
         browser.save("resend-call");
         browser.press("Send again");
         assertThat(arrived(1).getFirst().getSubject()).containsIgnoringCase("cancelled");
+        // That email has settled its booking's confirmation. The other cancelled booking's is still listed.
         browser.open(owner, "/console/mails?state=UNDELIVERED&kind=booking-confirmed");
         resendAll(browser, new Texts(Locale.ENGLISH), EMAILS + 1, "resend-service");
 
