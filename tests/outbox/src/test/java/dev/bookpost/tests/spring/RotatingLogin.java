@@ -25,6 +25,8 @@ final class RotatingLogin implements AutoCloseable {
         } else {
             Jdbc.query(admin, "create user " + user + " identified by 'first'");
             Jdbc.query(admin, "grant all on * to " + user);
+            // The application's own Flyway tries to read this on MySQL, and Druid discards a connection that is denied.
+            Jdbc.query(admin, "grant select on performance_schema.* to " + user);
         }
     }
 
