@@ -102,9 +102,12 @@ public final class Bookpost implements AutoCloseable {
         WebhookRoutes webhooks =
                 new WebhookRoutes(outbox.events(providers.eventParsers(clock), bounces, metrics, delivered -> {}));
         running.add(outbox);
-        Transactions transactions = new LimitedTransactions(
-                database.transactions(outbox::wakeUp, new AesPayloadCipher(settings.secretKey)), settings.dbPoolSize);
-        MailPreview previews = new EmailPreviews(composer, new AesPayloadCipher(settings.secretKey));
+        AesPayloadCipher cipher = new AesPayloadCipher(settings.secretKey);
+        if (settings.outboxSchema == null) {
+            SecretKeyCheck.warnIfWrong(cipher, pool);
+        }
+        Transactions transactions = new LimitedTransactions(database.transactions(outbox::wakeUp, cipher), settings.dbPoolSize);
+        MailPreview previews = new EmailPreviews(composer, cipher);
         BookingService bookings =
                 outboxOnly ? null : new BookingService(settings, transactions, previews, passwords, clock, running);
         if (bookings != null) {

@@ -1,14 +1,11 @@
 package dev.bookpost.bootstrap;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.settings.SettingsFile;
-import dev.bookpost.db.schema.MaintenanceTransaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
-import java.sql.SQLException;
 import java.util.HexFormat;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,7 +14,6 @@ import org.jspecify.annotations.NullMarked;
 final class SecretKeyFile {
 
     static final int MIN_LENGTH = 32;
-    private static final String ENCRYPTED_PAYLOAD = "%oken\": \"enc:v1:%";
 
     private SecretKeyFile() {}
 
@@ -37,33 +33,6 @@ final class SecretKeyFile {
                     + " characters. Restore the file from your copy, or delete it to generate a new key.");
         }
         return key;
-    }
-
-    /** An external database outlives the data directory, so a missing file does not prove that there is no key yet. */
-    static void checkNewKeyIsSafe(DatabaseSettings settings) throws IOException {
-        if (!settings.embedded && !settings.dataDir.isAbsolute()) {
-            throw new IOException("There is no secret key. Set BOOKPOST_SECRET_KEY (openssl rand -hex 32), or set"
-                    + " BOOKPOST_DATA_DIR to an absolute path where Bookpost can generate and keep one.");
-        }
-        if (hasEncryptedEmails(settings)) {
-            throw new IOException("The database has encrypted emails, but "
-                    + in(settings.dataDir).toAbsolutePath()
-                    + " does not exist. Put the original key there or in BOOKPOST_SECRET_KEY. If it is lost, set"
-                    + " a new key and discard those emails.");
-        }
-    }
-
-    private static boolean hasEncryptedEmails(DatabaseSettings settings) throws IOException {
-        String schema = settings.outboxSchema == null ? "" : MaintenanceTransaction.quote(settings.outboxSchema) + ".";
-        String table = schema + "email_outbox";
-        try (HikariDataSource pool = settings.pool();
-                MaintenanceTransaction snapshot = MaintenanceTransaction.snapshot(pool)) {
-            // Plain SQL, because the schema has not been migrated yet.
-            return snapshot.exists("select where to_regclass(?) is not null", table)
-                    && snapshot.exists("select from " + table + " where payload::text like ?", ENCRYPTED_PAYLOAD);
-        } catch (SQLException e) {
-            throw new IOException("Could not check the database for encrypted emails: " + e.getMessage(), e);
-        }
     }
 
     private static void create(Path dataDir, Path file) throws IOException {

@@ -56,7 +56,7 @@ final class Service {
     private void loadSecretKey(boolean externalDatabase) throws IOException {
         if (settings.secretKey == null && (settings.embedded || Boolean.getBoolean("bookpost.packaged"))) {
             if (externalDatabase && !Files.exists(SecretKeyFile.in(settings.dataDir))) {
-                SecretKeyFile.checkNewKeyIsSafe(settings);
+                SecretKeyCheck.checkNewKeyIsSafe(settings);
             }
             settings.secretKey = SecretKeyFile.readOrCreate(settings.dataDir);
             System.out.printf("The secret key is in %s. Keep a copy, and give every process the same key.%n",

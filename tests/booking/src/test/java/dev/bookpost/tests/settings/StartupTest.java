@@ -17,9 +17,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class StartupTest {
+
+    private static final String ORIGINAL_KEY = "the-key-that-encrypted-the-queued-emails";
 
     @TempDir
     Path directory;
@@ -91,14 +95,33 @@ class StartupTest {
 
     @Test
     void no_key_is_generated_for_an_external_database_with_encrypted_emails() throws IOException {
-        Sql database = Sql.sampleDatabase();
-        database.execute("""
-                insert into email_outbox (kind, version, reference, recipient, locale, payload)
-                values ('test', 1, gen_random_uuid(), 'ann@mail.example', 'en', '%s')""".formatted(new AesPayloadCipher("original").encrypt("{\"token\": \"secret\"}")));
-
-        assertThat(failedStart(database, "--embedded", "--data-dir=" + directory))
+        assertThat(failedStart(databaseWithEncryptedReminder(), "--embedded", "--data-dir=" + directory))
                 .contains("original key");
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({ORIGINAL_KEY + ", false", "a-key-that-was-generated-after-the-restore, true"})
+    @Timeout(120)
+    void a_start_warns_if_its_key_cannot_read_an_email_that_is_not_due_yet(String key, boolean warns)
+            throws IOException {
+        Process service = Cli.process(
+                        "256m",
+                        "serve",
+                        "--embedded",
+                        "--http-port=0",
+                        "--data-dir=" + directory,
+                        "--secret-key=" + key,
+                        "--db-url=" + databaseWithEncryptedReminder().url())
+                .start();
+        try {
+            String output = startupOutput(service);
+            assertThat(output.contains("encrypted with a different secret key"))
+                    .as(output)
+                    .isEqualTo(warns);
+        } finally {
+            service.destroyForcibly().onExit().join();
+        }
     }
 
     @Test
@@ -112,6 +135,16 @@ class StartupTest {
             System.clearProperty("bookpost.packaged");
         }
         assertThat(directory).isEmptyDirectory();
+    }
+
+    private static Sql databaseWithEncryptedReminder() {
+        Sql database = Sql.sampleDatabase();
+        String payload = new AesPayloadCipher(ORIGINAL_KEY).encrypt("{\"token\": \"secret\"}");
+        database.execute("""
+                insert into email_outbox (kind, version, reference, recipient, locale, payload, due_at, next_attempt_at)
+                select 'test', 1, gen_random_uuid(), 'ann@mail.example', 'en', '%s', later, later
+                from cast(now() + '7 days' as timestamptz) later""".formatted(payload));
+        return database;
     }
 
     /** Returns the error output of a start that ends at the migration, if not earlier. */

@@ -1,0 +1,70 @@
+package dev.bookpost.bootstrap;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.db.schema.MaintenanceTransaction;
+import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks at startup that the secret key suits the emails that are already queued. */
+@NullMarked
+final class SecretKeyCheck {
+
+    private static final String ENCRYPTED_PAYLOAD = "%oken\": \"enc:v1:%";
+
+    /** Reads at most 1,000 rows, so that a backlog does not delay the start. */
+    private static final String OLDEST_ENCRYPTED = """
+            select payload::text from (select seq, payload from email_outbox order by seq limit 1000) oldest
+            where payload::text like ? order by seq limit 1""";
+
+    private SecretKeyCheck() {}
+
+    /** An external database outlives the data directory, so a missing file does not prove that there is no key yet. */
+    static void checkNewKeyIsSafe(DatabaseSettings settings) throws IOException {
+        if (!settings.embedded && !settings.dataDir.isAbsolute()) {
+            throw new IOException("There is no secret key. Set BOOKPOST_SECRET_KEY (openssl rand -hex 32), or set"
+                    + " BOOKPOST_DATA_DIR to an absolute path where Bookpost can generate and keep one.");
+        }
+        if (hasEncryptedEmails(settings)) {
+            throw new IOException("The database has encrypted emails, but "
+                    + SecretKeyFile.in(settings.dataDir).toAbsolutePath()
+                    + " does not exist. Put the original key there or in BOOKPOST_SECRET_KEY. If it is lost, set"
+                    + " a new key and discard those emails.");
+        }
+    }
+
+    /**
+     * Warns if the cipher cannot read the booking service's oldest encrypted email. The dispatcher notices a wrong key only when such an
+     * email is due. For a reminder in a restored backup that can take days, and meanwhile new emails are encrypted with the wrong key.
+     */
+    static void warnIfWrong(AesPayloadCipher cipher, DataSource database) {
+        List<String> oldest;
+        try (MaintenanceTransaction transaction = MaintenanceTransaction.readOnlyWithTimeout(database)) {
+            oldest = transaction.query(OLDEST_ENCRYPTED, ENCRYPTED_PAYLOAD);
+        } catch (SQLException e) {
+            System.err.println("bookpost: Could not check the secret key against the queued emails: " + e.getMessage());
+            return;
+        }
+        if (oldest.stream().anyMatch(payload -> cipher.decrypt(payload).isEmpty())) {
+            System.err.println("bookpost: Some queued emails were encrypted with a different secret key, and cannot be"
+                    + " sent. Restart with the original key now, before new emails are queued. If it is lost, discard"
+                    + " those emails. See docs/install.md#the-secret-key");
+        }
+    }
+
+    private static boolean hasEncryptedEmails(DatabaseSettings settings) throws IOException {
+        String schema = settings.outboxSchema == null ? "" : MaintenanceTransaction.quote(settings.outboxSchema) + ".";
+        String table = schema + "email_outbox";
+        try (HikariDataSource pool = settings.pool();
+                MaintenanceTransaction snapshot = MaintenanceTransaction.snapshot(pool)) {
+            // Plain SQL, because the schema has not been migrated yet.
+            return snapshot.exists("select where to_regclass(?) is not null", table)
+                    && snapshot.exists("select from " + table + " where payload::text like ?", ENCRYPTED_PAYLOAD);
+        } catch (SQLException e) {
+            throw new IOException("Could not check the database for encrypted emails: " + e.getMessage(), e);
+        }
+    }
+}
