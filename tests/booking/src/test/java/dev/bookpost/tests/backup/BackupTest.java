@@ -165,7 +165,11 @@ class BackupTest {
     @Test
     void a_database_that_is_not_empty_is_refused() {
         List<String> before = source.rows("email_outbox");
-        assertThat(Cli.on(source.url(), "restore", backup.toString()).failed(1)).contains("not empty");
+        String refusal = "The database " + source.value("select current_database()") + " is not empty";
+        assertThat(Cli.on(source.url(), "restore", backup.toString()).failed(1)).contains(refusal);
+        assertThat(Cli.on(Sql.emptyDatabase().url(), "restore", "--db-migrate-url=" + source.url(), backup.toString())
+                        .failed(1))
+                .contains(refusal);
         assertThat(source.rows("email_outbox")).isEqualTo(before);
     }
 
