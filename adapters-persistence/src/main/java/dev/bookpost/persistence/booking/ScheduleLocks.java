@@ -24,9 +24,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The locks that keep a teacher or room from being booked twice. A resource that names either is called shared.
  *
- * <p>A new booking from 18:30 to 19:20 locks its resource's row, the schedule in shared mode, and the hours 18 and 19 (UTC). So do
- * cancelling it and joining its waitlist. A move locks the hours of both its times. Series and changes to timetables take the wide lock:
- * the rows of all shared resources, and the schedule exclusively. Leaving a waitlist frees no seat, so it locks only one row.
+ * <p>A new booking from 18:30 to 19:20 locks its resource's row, the schedule in shared mode, and the hours 18 and 19 (UTC). The wide
+ * lock covers the rows of all shared resources, and the schedule exclusively. The overview of the package
+ * {@code dev.bookpost.application.booking} lists which change takes which.
  *
  * <p>The rows exclude processes of release 0.8, which take no advisory locks. The schedule excludes bookings of a resource that became
  * shared after those rows were chosen. Adding a shared resource, or making one shared, takes the wide lock too, and so waits for a 0.8

@@ -30,8 +30,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources and members that a transaction has locked in order to change bookings. Locks are taken in one order:
- * an idempotency key, resources by id, hours, members by id, bookings, outbox.
+ * The resources and members that a transaction has locked in order to change bookings. The overview of
+ * {@link dev.bookpost.application.booking} gives the order of the locks.
  */
 @NullMarked
 public final class BookingLocks {

@@ -31,8 +31,8 @@
  *       expired holds, cancelling a class, substitutes, announcements, confirming an address, erasure, and adding or editing a resource.
  * </ul>
  *
- * <p>Leaving a waitlist locks only the resource's row. Hour locks are never widened. {@code NarrowChanges} lists the cases in which it
- * rolls back, and starts again with the wide lock.
+ * <p>Leaving a waitlist frees no seat, so it locks only the resource's row. Hour locks are never widened. {@code NarrowChanges} lists the
+ * cases in which it rolls back, and starts again with the wide lock.
  *
  * <p>A change names the times that it frees ({@code Freed}), and only the people who wait for those are locked and promoted. Anyone else
  * who becomes eligible is promoted by {@code Waitlists.review} within five seconds, and {@code WaitlistPriority} keeps their seat until

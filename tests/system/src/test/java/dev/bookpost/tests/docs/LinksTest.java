@@ -65,21 +65,15 @@ class LinksTest {
 
     /** Messages, alert rules and migrations of earlier releases name these, and cannot be changed any more. */
     @Test
-    void pages_that_a_release_names_keep_their_path() {
-        String names = "architecture bounces databases failover install operations performance releasing settings"
-                + " spring transactions upgrading";
-
-        assertThat(names.split(" ", -1))
-                .allSatisfy(name -> assertThat(Shell.PROJECT.resolve("docs/" + name + ".md"))
-                        .exists());
-    }
-
-    @Test
-    void headings_that_a_release_names_keep_their_anchor() throws IOException {
+    void pages_and_headings_that_a_release_names_still_exist() throws IOException {
         for (String link : List.of(
+                "architecture.md",
                 "booking/api.md#the-webhook",
                 "booking/backup.md#restore",
+                "bounces.md",
+                "databases.md",
                 "failover.md#monitoring",
+                "install.md",
                 "operating/smtp.md#changing-the-server-at-run-time",
                 "operations.md#an-email-arrived-twice",
                 "operations.md#an-email-did-not-arrive",
@@ -88,7 +82,12 @@ class LinksTest {
                 "operations.md#expired-emails",
                 "operations.md#sending-has-stopped",
                 "operations.md#undelivered-emails",
+                "performance.md",
+                "releasing.md",
+                "settings.md",
                 "spring.md#druids-wall-filter",
+                "transactions.md",
+                "upgrading.md",
                 "using/library.md#a-project-on-java-17")) {
             assertThat(leadsSomewhere(Shell.PROJECT.resolve("docs/README.md"), link))
                     .as(link)
