@@ -77,7 +77,7 @@ class ConsoleTest {
         assertThat(check).contains("Resend 3 emails?", "2 will be sent now.", "1 will be skipped because it has expired.");
         addDead(1, "refused-later", "REFUSED");
         String before = check.replaceFirst("(?s).*name=\"before\" value=\"", "").replaceFirst("(?s)\".*", "");
-        assertThat(operator.send("/console/mails", "do=requeue-all", "reason=REFUSED", "before=" + before)).contains("2 emails were requeued.");
+        assertThat(operator.send("/console/mails", "do=requeue-all", "reason=REFUSED", "before=" + before)).contains("2 emails will be resent.");
         assertThat(operator.send("/console/mails", "do=requeue-all", "reason=REFUSED", "before=" + before))
                 .contains("There was nothing left to");
         assertThat(operator.open("/console/mails?state=DEAD"))

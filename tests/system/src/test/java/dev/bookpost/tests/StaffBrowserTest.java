@@ -69,7 +69,7 @@ class StaffBrowserTest {
         page.open("/console").press("Resend all: Rejected");
         assertThat(page.text()).contains("Resend 1 email?", guest).doesNotContain(lost);
         page.press("Send 1 email");
-        assertThat(page.text()).contains("1 email was requeued.");
+        assertThat(page.text()).contains("1 email will be resent.");
         Program.mails(guest, 1);
         assertThat(page.open("/console/mails?state=DEAD").text()).contains(lost).doesNotContain(guest);
         page.save("service-list");

@@ -116,7 +116,7 @@ class DeskAnswersTest extends ClockFixture {
         bo.client().post("/api/bookings/" + withdrawn + "/cancel", "").expect(200);
 
         assertThat(approve(moved, 0)).contains("This request has changed");
-        assertThat(approve(moved, 1)).contains("The request was approved");
+        assertThat(approve(moved, 1)).contains("The booking is confirmed");
         assertThat(approve(withdrawn, 0)).contains("already been decided or withdrawn");
         CLOCK.now = TestStudio.at(12);
         assertThat(approve(expired, 0)).contains("This request has expired");

@@ -46,6 +46,9 @@ class ExplanationsTest extends StudioFixture {
         passSeatOn(15);
         assertThat(STUDIO.operator.page("/studio/day"))
                 .contains("Waiting for the member to accept", "02-4455", "Accept for the member");
+        assertThat(STUDIO.operator.page("/studio/day?done=approved"))
+                .as("an offer is not a request")
+                .contains("The booking is confirmed");
     }
 
     @Test

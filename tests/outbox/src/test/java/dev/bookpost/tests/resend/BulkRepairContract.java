@@ -65,7 +65,7 @@ abstract class BulkRepairContract extends OpenLossContract {
                 .contains("Resend 2 emails?", "1 will be sent now", "1 may have arrived")
                 .doesNotContain("checked");
         assertThat(losses.confirm(question, ""))
-                .contains("1 email was requeued")
+                .contains("1 email will be resent")
                 .doesNotContain("skipped, because");
         assertThat(deliver()).containsExactly("refused");
 

@@ -122,7 +122,7 @@ class ReservationConsoleTest {
         assertThat(browser.text()).contains("Send 15,000 emails");
         Chromium resending = browser.click("button.go");
         Eventually.within(PATIENCE, () -> resending.title().startsWith("Emails"));
-        assertThat(browser.text()).contains("15,000 emails were requeued.");
+        assertThat(browser.text()).contains("15,000 emails will be resent.");
         Eventually.within(PATIENCE, () -> provider.accepted.size() == 15_001);
         assertThat(provider.recipients()).doesNotHaveDuplicates();
 
