@@ -4,8 +4,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.schema.MaintenanceTransaction;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import java.io.IOException;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,8 +19,8 @@ final class SecretKeyCheck {
 
     /** Reads at most 1,000 rows, so that a backlog does not delay the start. */
     private static final String OLDEST_ENCRYPTED = """
-            select payload::text from (select seq, payload from email_outbox order by seq limit 1000) oldest
-            where payload::text like ? order by seq limit 1""";
+            select id, payload::text from (select id, seq, payload from email_outbox order by seq limit 1000) oldest
+            where payload::text like ? order by seq""";
 
     private SecretKeyCheck() {}
 
@@ -37,21 +39,34 @@ final class SecretKeyCheck {
     }
 
     /**
-     * Warns if the cipher cannot read the booking service's oldest encrypted email. The dispatcher notices a wrong key only when such an
-     * email is due. For a reminder in a restored backup that can take days, and meanwhile new emails are encrypted with the wrong key.
+     * Warns if the cipher cannot read one of the booking service's 1,000 oldest emails. The dispatcher notices a wrong key only when such
+     * an email is due. For a reminder in a restored backup that can take days, and meanwhile new emails are encrypted with the wrong key.
      */
     static void warnIfWrong(AesPayloadCipher cipher, DataSource database) {
-        List<String> oldest;
-        try (MaintenanceTransaction transaction = MaintenanceTransaction.readOnlyWithTimeout(database)) {
-            oldest = transaction.query(OLDEST_ENCRYPTED, ENCRYPTED_PAYLOAD);
+        try {
+            findUnreadable(cipher, database)
+                    .ifPresent(id -> System.err.println("bookpost: Some waiting or dead emails, such as " + id
+                            + ", were encrypted with a secret key that this process does not have. If you have just restored the"
+                            + " database or changed the key, restart with the original key before new emails are queued."
+                            + " See docs/install.md#the-secret-key"));
         } catch (SQLException e) {
             System.err.println("bookpost: Could not check the secret key against the queued emails: " + e.getMessage());
-            return;
         }
-        if (oldest.stream().anyMatch(payload -> cipher.decrypt(payload).isEmpty())) {
-            System.err.println("bookpost: Some queued emails were encrypted with a different secret key, and cannot be"
-                    + " sent. Restart with the original key now, before new emails are queued. If it is lost, discard"
-                    + " those emails. See docs/install.md#the-secret-key");
+    }
+
+    /** Returns the id of the oldest email that the cipher cannot read. */
+    private static Optional<String> findUnreadable(AesPayloadCipher cipher, DataSource database) throws SQLException {
+        try (MaintenanceTransaction transaction = MaintenanceTransaction.readOnlyWithTimeout(database);
+                PreparedStatement query = transaction.connection().prepareStatement(OLDEST_ENCRYPTED)) {
+            query.setString(1, ENCRYPTED_PAYLOAD);
+            try (ResultSet emails = query.executeQuery()) {
+                while (emails.next()) {
+                    if (cipher.decrypt(emails.getString("payload")).isEmpty()) {
+                        return Optional.of(emails.getString("id"));
+                    }
+                }
+                return Optional.empty();
+            }
         }
     }
 

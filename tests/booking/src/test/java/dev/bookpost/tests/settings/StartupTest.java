@@ -13,17 +13,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class StartupTest {
 
     private static final String ORIGINAL_KEY = "the-key-that-encrypted-the-queued-emails";
+    private static final String OTHER_KEY = "a-key-that-was-generated-after-the-restore";
 
     @TempDir
     Path directory;
@@ -95,33 +95,25 @@ class StartupTest {
 
     @Test
     void no_key_is_generated_for_an_external_database_with_encrypted_emails() throws IOException {
-        assertThat(failedStart(databaseWithEncryptedReminder(), "--embedded", "--data-dir=" + directory))
+        Sql database = Sql.sampleDatabase();
+        addReminder(database, ORIGINAL_KEY);
+
+        assertThat(failedStart(database, "--embedded", "--data-dir=" + directory))
                 .contains("original key");
         assertThat(directory).isEmptyDirectory();
     }
 
-    @ParameterizedTest
-    @CsvSource({ORIGINAL_KEY + ", false", "a-key-that-was-generated-after-the-restore, true"})
-    @Timeout(120)
-    void a_start_warns_if_its_key_cannot_read_an_email_that_is_not_due_yet(String key, boolean warns)
-            throws IOException {
-        Process service = Cli.process(
-                        "256m",
-                        "serve",
-                        "--embedded",
-                        "--http-port=0",
-                        "--data-dir=" + directory,
-                        "--secret-key=" + key,
-                        "--db-url=" + databaseWithEncryptedReminder().url())
-                .start();
-        try {
-            String output = startupOutput(service);
-            assertThat(output.contains("encrypted with a different secret key"))
-                    .as(output)
-                    .isEqualTo(warns);
-        } finally {
-            service.destroyForcibly().onExit().join();
-        }
+    @Test
+    @Timeout(240)
+    void a_start_names_an_email_that_its_key_cannot_read_although_it_is_not_due() throws IOException {
+        Sql database = Sql.sampleDatabase();
+        addReminder(database, null);
+        String original = addReminder(database, ORIGINAL_KEY);
+        assertThat(startupOutput(database, ORIGINAL_KEY)).doesNotContain("secret key");
+        assertThat(startupOutput(database, OTHER_KEY)).contains("such as " + original, "restart with the original key");
+
+        String queuedByMistake = addReminder(database, OTHER_KEY);
+        assertThat(startupOutput(database, ORIGINAL_KEY)).contains("such as " + queuedByMistake);
     }
 
     @Test
@@ -137,14 +129,15 @@ class StartupTest {
         assertThat(directory).isEmptyDirectory();
     }
 
-    private static Sql databaseWithEncryptedReminder() {
-        Sql database = Sql.sampleDatabase();
-        String payload = new AesPayloadCipher(ORIGINAL_KEY).encrypt("{\"token\": \"secret\"}");
+    /** Returns the id of the new email. */
+    private static String addReminder(Sql database, String key) {
+        String id = UUID.randomUUID().toString();
+        String payload = new AesPayloadCipher(key).encrypt("{\"token\": \"secret\"}");
         database.execute("""
-                insert into email_outbox (kind, version, reference, recipient, locale, payload, due_at, next_attempt_at)
-                select 'test', 1, gen_random_uuid(), 'ann@mail.example', 'en', '%s', later, later
-                from cast(now() + '7 days' as timestamptz) later""".formatted(payload));
-        return database;
+                insert into email_outbox (id, kind, version, reference, recipient, locale, payload, due_at, next_attempt_at)
+                select '%s', 'test', 1, gen_random_uuid(), 'ann@mail.example', 'en', '%s', later, later
+                from cast(now() + '7 days' as timestamptz) later""".formatted(id, payload));
+        return id;
     }
 
     /** Returns the error output of a start that ends at the migration, if not earlier. */
@@ -158,6 +151,23 @@ class StartupTest {
                     "--db-migrate-url=" + database.url().replace("?", "_missing?")));
             arguments.addAll(List.of(options));
             return Cli.on(database.url(), arguments.toArray(String[]::new)).failed(1);
+        }
+    }
+
+    private String startupOutput(Sql database, String key) throws IOException {
+        Process service = Cli.process(
+                        "256m",
+                        "serve",
+                        "--embedded",
+                        "--http-port=0",
+                        "--data-dir=" + directory,
+                        "--secret-key=" + key,
+                        "--db-url=" + database.url())
+                .start();
+        try {
+            return startupOutput(service);
+        } finally {
+            service.destroyForcibly().onExit().join();
         }
     }
 
