@@ -217,7 +217,7 @@ class ConsoleTest {
     void an_address_that_was_mended_meanwhile_is_no_obstacle() {
         addDead(1, "mended", "NO_SUCH_ADDRESS");
         String mail = "/console/mails/" + DB.fetchValue("select id from email_outbox");
-        assertThat(operator.send(mail, "do=lift")).contains("1 email requeued by owner@studio.example");
+        assertThat(operator.send(mail, "do=lift")).contains("1 email queued again by owner@studio.example");
     }
 
     @Test

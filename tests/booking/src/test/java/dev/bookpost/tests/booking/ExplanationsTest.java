@@ -46,8 +46,11 @@ class ExplanationsTest extends StudioFixture {
         passSeatOn(15);
         assertThat(STUDIO.operator.page("/studio/day"))
                 .contains("Waiting for the member to accept", "02-4455", "Accept for the member");
-        assertThat(STUDIO.operator.page("/studio/day?done=approved"))
-                .as("an offer is not a request")
+        String offer = STUDIO.column(
+                        "select id::text from booking where member_id = (select id from member where email = ?)",
+                        waiting.email())
+                .getFirst();
+        assertThat(STUDIO.operator.submit("/bookings/" + offer + "/decide?day=2027-03-01", "approve=1"))
                 .contains("The booking is confirmed");
     }
 

@@ -45,9 +45,9 @@ public abstract class ConsoleContract extends ReportContract {
         OutboxConsole.Response latePreview = console.get("/mails/" + id + "/preview");
         assertThat(latePreview.headers()).containsEntry("X-Frame-Options", "SAMEORIGIN");
         assertThat(ConsoleClient.textOf(latePreview)).contains("Content is deleted");
-        assertThat(console.page("/")).contains("1 email requeued by operator");
+        assertThat(console.page("/")).contains("1 email queued again by operator");
         assertThat(console.page("/mails/" + id))
-                .containsSubsequence(">Accepted<", "requeued by operator", ">Refused<", ">Queued<");
+                .containsSubsequence(">Accepted<", "queued again by operator", ">Refused<", ">Queued<");
         assertThat(console.page("/suppressions")).contains("No addresses are suppressed");
     }
 
