@@ -70,8 +70,7 @@ public final class Restore {
     private Result run() throws IOException, SQLException {
         List<String> existing = catalog.allTables();
         if (!existing.isEmpty()) {
-            String name = transaction.query("select current_database()").getFirst();
-            throw new IOException("The database " + name + " is not empty: it has the table " + existing.getFirst()
+            throw new IOException("The database is not empty: it has the table " + existing.getFirst()
                     + ". Restore into a new database or data directory. Nothing was changed.");
         }
         if (!reader.line().equals(Backup.FORMAT)) {
