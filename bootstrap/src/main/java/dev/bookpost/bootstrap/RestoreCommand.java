@@ -1,6 +1,7 @@
 package dev.bookpost.bootstrap;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.bootstrap.settings.DatabaseUrl;
 import dev.bookpost.db.backup.Restore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,10 @@ final class RestoreCommand extends BackupFileCommand {
         }
         Restore.Result result;
         try (HikariDataSource pool = settings.openAsOwner()) {
+            System.out.printf(
+                    "Restoring into %s%s.%n",
+                    DatabaseUrl.parse(settings.dbUrl).orElseThrow().address(),
+                    settings.dbMigrateUrl == null ? "" : ", which BOOKPOST_DB_MIGRATE_URL names");
             result = Restore.into(pool, file);
         }
         for (String table : result.skippedTables()) {
@@ -35,7 +40,7 @@ final class RestoreCommand extends BackupFileCommand {
                 + SecretKeyFile.in(settings.dataDir));
         steps.add("Start the service. Repeat the booking changes, erasures and discards made after the backup,"
                 + " and create new API tokens. Follow docs/operating/restore.md#the-booking-service");
-        steps.add("Discard the new emails that members already have, under Waiting in the console");
+        steps.add("Discard the new emails that members already have. Step 6 of that page says which to keep");
         System.out.printf(
                 "Emails that may have been sent since the backup, now marked uncertain: %,d%n",
                 result.uncertainEmails());

@@ -165,12 +165,21 @@ class BackupTest {
     @Test
     void a_database_that_is_not_empty_is_refused() {
         List<String> before = source.rows("email_outbox");
-        String refusal = "The database " + source.value("select current_database()") + " is not empty";
-        assertThat(Cli.on(source.url(), "restore", backup.toString()).failed(1)).contains(refusal);
-        assertThat(Cli.on(Sql.emptyDatabase().url(), "restore", "--db-migrate-url=" + source.url(), backup.toString())
-                        .failed(1))
-                .contains(refusal);
+        assertThat(Cli.on(source.url(), "restore", backup.toString()).failed(1)).contains("not empty");
         assertThat(source.rows("email_outbox")).isEqualTo(before);
+    }
+
+    @Test
+    void a_restore_names_its_database_and_the_setting_that_overrides_the_usual_one() {
+        Sql usual = Sql.emptyDatabase();
+        Sql other = Sql.emptyDatabase();
+        String name = "select '/' || current_database()";
+
+        assertThat(Cli.on(usual.url(), "restore", "--db-migrate-url=" + other.url(), backup.toString())
+                        .succeeded())
+                .contains(other.value(name) + ", which BOOKPOST_DB_MIGRATE_URL names.");
+        assertThat(Cli.on(usual.url(), "restore", backup.toString()).succeeded())
+                .contains(usual.value(name) + ".");
     }
 
     @Test
