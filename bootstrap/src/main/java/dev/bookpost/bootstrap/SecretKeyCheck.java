@@ -17,9 +17,10 @@ final class SecretKeyCheck {
 
     private static final String ENCRYPTED_PAYLOAD = "%oken\": \"enc:v1:%";
 
-    /** Reads at most 1,000 rows, so that a backlog does not delay the start. */
+    /** Reads at most 1,000 small emails, so that a backlog neither delays the start nor fills the heap. Large ones come from the API. */
     private static final String OLDEST_ENCRYPTED = """
-            select id, payload::text from (select id, seq, payload from email_outbox order by seq limit 1000) oldest
+            select id, payload::text
+            from (select id, seq, payload from email_outbox where pg_column_size(payload) < 10000 order by seq limit 1000) oldest
             where payload::text like ? order by seq""";
 
     private SecretKeyCheck() {}
@@ -59,6 +60,7 @@ final class SecretKeyCheck {
         try (MaintenanceTransaction transaction = MaintenanceTransaction.readOnlyWithTimeout(database);
                 PreparedStatement query = transaction.connection().prepareStatement(OLDEST_ENCRYPTED)) {
             query.setString(1, ENCRYPTED_PAYLOAD);
+            query.setFetchSize(20);
             try (ResultSet emails = query.executeQuery()) {
                 while (emails.next()) {
                     if (cipher.decrypt(emails.getString("payload")).isEmpty()) {

@@ -117,6 +117,18 @@ class StartupTest {
     }
 
     @Test
+    @Timeout(120)
+    void the_check_of_the_key_does_not_read_large_emails() throws IOException {
+        Sql database = Sql.sampleDatabase();
+        database.execute("""
+                update email_outbox set payload = payload || jsonb_build_object(
+                    'attachment', (select string_agg(md5(n::text), '') from generate_series(1, 1000) n))
+                where id = '%s'""".formatted(addReminder(database, OTHER_KEY)));
+
+        assertThat(startupOutput(database, ORIGINAL_KEY)).doesNotContain("secret key");
+    }
+
+    @Test
     void a_package_with_an_external_database_generates_no_key_under_the_working_directory() throws IOException {
         Path relative = Path.of("").toAbsolutePath().relativize(directory);
         System.setProperty("bookpost.packaged", "true");
