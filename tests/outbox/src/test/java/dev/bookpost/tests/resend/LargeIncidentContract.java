@@ -154,7 +154,12 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
     }
 
     @ParameterizedTest
-    @CsvSource({"dismiss, dismissed", "requeue, requeued", "discard, discarded", "discard-queued, discarded"})
+    @CsvSource({
+        "dismiss, were dismissed",
+        "requeue, will be resent",
+        "discard, were discarded",
+        "discard-queued, were discarded"
+    })
     void every_bulk_action_works_in_portions(String action, String result) {
         if (action.equals("dismiss")) {
             addLosses(520);
@@ -170,7 +175,7 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
         nextPortion(progress);
 
         assertThat(losses.confirm(progress, ""))
-                .contains("520 emails were " + result)
+                .contains("520 emails " + result)
                 .doesNotContain("meanwhile");
     }
 
