@@ -104,7 +104,7 @@ public final class Bookpost implements AutoCloseable {
         running.add(outbox);
         AesPayloadCipher cipher = new AesPayloadCipher(settings.secretKey);
         if (settings.outboxSchema == null) {
-            SecretKeyCheck.warnIfWrong(cipher, pool);
+            SecretKeyCheck.warnIfUnreadable(cipher, pool);
         }
         Transactions transactions = new LimitedTransactions(database.transactions(outbox::wakeUp, cipher), settings.dbPoolSize);
         MailPreview previews = new EmailPreviews(composer, cipher);

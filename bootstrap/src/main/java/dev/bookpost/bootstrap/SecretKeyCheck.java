@@ -17,10 +17,11 @@ final class SecretKeyCheck {
 
     private static final String ENCRYPTED_PAYLOAD = "%oken\": \"enc:v1:%";
 
-    /** Reads at most 1,000 small emails, so that a backlog neither delays the start nor fills the heap. Large ones come from the API. */
+    /** Reads at most 1,000 small emails, so that a backlog does not delay the start. Old rows have only their compressed size. */
     private static final String OLDEST_ENCRYPTED = """
             select id, payload::text
-            from (select id, seq, payload from email_outbox where pg_column_size(payload) < 10000 order by seq limit 1000) oldest
+            from (select id, seq, payload from email_outbox
+                  where coalesce(payload_bytes, pg_column_size(payload)) < 10000 order by seq limit 1000) oldest
             where payload::text like ? order by seq""";
 
     private SecretKeyCheck() {}
@@ -43,13 +44,13 @@ final class SecretKeyCheck {
      * Warns if the cipher cannot read one of the booking service's 1,000 oldest emails. The dispatcher notices a wrong key only when such
      * an email is due. For a reminder in a restored backup that can take days, and meanwhile new emails are encrypted with the wrong key.
      */
-    static void warnIfWrong(AesPayloadCipher cipher, DataSource database) {
+    static void warnIfUnreadable(AesPayloadCipher cipher, DataSource database) {
         try {
             findUnreadable(cipher, database)
                     .ifPresent(id -> System.err.println("bookpost: Some waiting or dead emails, such as " + id
                             + ", were encrypted with a secret key that this process does not have. If you have just restored the"
                             + " database or changed the key, restart with the original key before new emails are queued."
-                            + " See docs/install.md#the-secret-key"));
+                            + " If that key is lost, discard those emails. See docs/install.md#the-secret-key"));
         } catch (SQLException e) {
             System.err.println("bookpost: Could not check the secret key against the queued emails: " + e.getMessage());
         }

@@ -120,10 +120,15 @@ class StartupTest {
     @Timeout(120)
     void the_check_of_the_key_does_not_read_large_emails() throws IOException {
         Sql database = Sql.sampleDatabase();
+        String compressible = addReminder(database, OTHER_KEY);
         database.execute("""
-                update email_outbox set payload = payload || jsonb_build_object(
+                update email_outbox set payload = payload || jsonb_build_object('attachment', repeat('a', 100000)), payload_bytes = 100100
+                where id = '%s'""".formatted(compressible));
+        String neverMeasured = addReminder(database, OTHER_KEY);
+        database.execute("""
+                update email_outbox set payload_bytes = null, payload = payload || jsonb_build_object(
                     'attachment', (select string_agg(md5(n::text), '') from generate_series(1, 1000) n))
-                where id = '%s'""".formatted(addReminder(database, OTHER_KEY)));
+                where id = '%s'""".formatted(neverMeasured));
 
         assertThat(startupOutput(database, ORIGINAL_KEY)).doesNotContain("secret key");
     }
