@@ -17,7 +17,7 @@ final class SecretKeyCheck {
 
     private static final String ENCRYPTED_PAYLOAD = "%oken\": \"enc:v1:%";
 
-    /** Reads at most 1,000 small emails, so that a backlog does not delay the start. Old rows have only their compressed size. */
+    /** Reads at most 1,000 small emails, so that a backlog does not delay the start. Rows from before V5 have no payload_bytes. */
     private static final String OLDEST_ENCRYPTED = """
             select id, payload::text
             from (select id, seq, payload from email_outbox
@@ -41,8 +41,8 @@ final class SecretKeyCheck {
     }
 
     /**
-     * Warns if the cipher cannot read one of the booking service's 1,000 oldest emails. The dispatcher notices a wrong key only when such
-     * an email is due. For a reminder in a restored backup that can take days, and meanwhile new emails are encrypted with the wrong key.
+     * Warns if the cipher cannot read one of the booking service's 1,000 oldest small emails. The dispatcher notices a wrong key only when
+     * such an email is due. For a reminder in a restored backup that can take days, and meanwhile new emails get the wrong key.
      */
     static void warnIfUnreadable(AesPayloadCipher cipher, DataSource database) {
         try {
@@ -50,7 +50,7 @@ final class SecretKeyCheck {
                     .ifPresent(id -> System.err.println("bookpost: Some waiting or dead emails, such as " + id
                             + ", were encrypted with a secret key that this process does not have. If you have just restored the"
                             + " database or changed the key, restart with the original key before new emails are queued."
-                            + " If that key is lost, discard those emails. See docs/install.md#the-secret-key"));
+                            + " If their key is lost, discard those emails. See docs/install.md#the-secret-key"));
         } catch (SQLException e) {
             System.err.println("bookpost: Could not check the secret key against the queued emails: " + e.getMessage());
         }

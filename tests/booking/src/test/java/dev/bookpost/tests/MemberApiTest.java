@@ -125,7 +125,7 @@ class MemberApiTest {
     void a_new_address_holds_when_it_is_confirmed_and_the_old_one_is_told() {
         Client member = signUp();
         member.post("/api/bookings", booking(Program.resource("연습실"), slot(9, 60))).expect(201);
-        Program.mails(email, 2); // a correction withdraws the welcome email, unless it has been sent
+        Program.mails(email, 2); // changing an unconfirmed address withdraws the welcome email, unless it has been sent
         String newEmail = Program.newEmail();
         String change = "{'email': '%s', 'password': 'long enough'}".formatted(newEmail);
         member.send("PUT", "/api/members/me/email", change).expect(202);
