@@ -59,6 +59,9 @@ public final class DatabaseUrl {
                 parameters.add(LIBPQ_NAMES.getOrDefault(pair[0], pair[0]) + "=" + value);
             }
         }
+        if (parameters.stream().noneMatch(parameter -> parameter.startsWith("sslmode="))) {
+            parameters.replaceAll(parameter -> parameter.startsWith("ssl=") ? translateSsl(parameter) : parameter);
+        }
         if (parameters.remove("sslrootcert=system")) {
             // The driver would look for a file of that name. Anyone can get a certificate from a public authority, so
             // the host name must be verified too, as libpq requires.
@@ -66,6 +69,17 @@ public final class DatabaseUrl {
             parameters.add("sslmode=verify-full");
             parameters.add("sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory");
         }
+    }
+
+    /** The driver refuses any value of {@code ssl} but true and false. Other clients' URLs have some, such as {@code ssl=1}. */
+    private static String translateSsl(String parameter) {
+        String value = parameter.substring("ssl=".length()).toLowerCase(Locale.ROOT);
+        return switch (value) {
+            case "", "true" -> parameter;
+            case "false", "0", "no", "off", "disable", "allow", "prefer" -> "ssl=false"; // uses TLS if it is offered
+            case "verify-ca", "verify-full" -> "sslmode=" + value;
+            default -> "sslmode=require";
+        };
     }
 
     /** Returns the URL, or nothing if the text is not a PostgreSQL URL. */
