@@ -19,6 +19,7 @@
   <dependencies>
     <dependency><groupId>dev.bookpost</groupId><artifactId>domain</artifactId></dependency>
     <dependency><groupId>dev.bookpost</groupId><artifactId>db</artifactId></dependency>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>tests-junit</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.github.davidmoten</groupId><artifactId>subethasmtp</artifactId></dependency>
@@ -30,6 +31,7 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId></dependency>
     <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-postgresql</artifactId></dependency>
   </dependencies>
 

@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.bookpost.smtp.outbox.Relay.Security;
+import dev.bookpost.tests.junit.Delays;
 import dev.bookpost.tests.network.ServerSockets;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -207,6 +208,7 @@ final class ScriptedRelay implements AutoCloseable {
                     }
                 }
                 default -> {
+                    Delays.at("scripted reply");
                     held.append(answer).append("\r\n");
                     if (offer != Offer.HELD_REPLIES || !hasMore || answer.startsWith("421")) {
                         out.write(held.toString().getBytes(ISO_8859_1));

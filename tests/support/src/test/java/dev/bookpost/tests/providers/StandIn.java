@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.bookpost.tests.junit.Delays;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import java.io.IOException;
@@ -209,7 +210,9 @@ public abstract class StandIn implements AutoCloseable {
                     exchange.getRequestURI().toString(),
                     headers,
                     exchange.getRequestBody().readAllBytes());
+            Delays.at("request to " + name());
             Response response = exchange.getRequestMethod().equals("GET") ? get(request) : post(request);
+            Delays.at("reply of " + name());
             if (response != null) {
                 byte[] body = response.body().getBytes(UTF_8);
                 exchange.getResponseHeaders().set("Content-Type", "application/json");

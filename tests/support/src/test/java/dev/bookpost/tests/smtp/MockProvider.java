@@ -3,6 +3,7 @@ package dev.bookpost.tests.smtp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.tests.junit.Delays;
 import dev.bookpost.tests.network.ServerSockets;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -172,11 +173,13 @@ public final class MockProvider implements AutoCloseable {
                 acceptedMessages.incrementAndGet();
                 recipients.forEach(recipient -> accepted.add(new Accepted(sender, recipient, source)));
             }
+            Delays.at("reply after the message");
             return reply;
         }
     }
 
     private String reply(String stage, String argument, String usual) throws InterruptedException {
+        Delays.at("reply to " + stage);
         return requireNonNullElse(script.reply(stage, argument), usual);
     }
 

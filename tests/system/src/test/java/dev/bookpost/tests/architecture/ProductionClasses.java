@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Bookpost's compiled classes without the tests. They are imported once, because that takes seconds. */
 public final class ProductionClasses {
-    private static final Pattern TEST_MODULES = Pattern.compile(".*/tests/(support|outbox|booking|system)/target/.*");
+    private static final Pattern TEST_MODULES = Pattern.compile(".*/tests/(?!bench/)[a-z-]+/target/.*");
 
     public static final JavaClasses ALL = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
