@@ -6,12 +6,17 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.tests.Eventually;
 import java.io.File;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.h2.jdbcx.JdbcDataSource;
@@ -30,7 +35,7 @@ class PreloadingTest {
             AutoCloseable outbox = (AutoCloseable)
                     loader.loadClass(Starts.class.getName()).getMethod(start).invoke(null);
             try {
-                assertThat(loader.startupThreads).isNotEmpty().noneMatch(Thread::isAlive);
+                assertThat(loader.holds.keySet()).isNotEmpty().noneMatch(Thread::isAlive);
                 assertThat(Stream.of(
                                 "org.jooq.impl.DSL",
                                 "dev.bookpost.smtp.outbox.internal.Payloads",
@@ -66,14 +71,15 @@ class PreloadingTest {
         }
     }
 
-    /** Loads the library anew, and holds its startup threads until they are joined, so that none ends in time by luck. */
+    /** Loads the library anew, and keeps its startup threads alive until they are joined, so that none ends in time by luck. */
     private static final class HoldingLoader extends URLClassLoader {
         static {
             registerAsParallelCapable();
         }
 
         private final Thread application = Thread.currentThread();
-        private final Set<Thread> startupThreads = ConcurrentHashMap.newKeySet();
+        private final List<Thread> earlierThreads = liveStartupThreads();
+        private final Map<Thread, CompletableFuture<Void>> holds = new ConcurrentHashMap<>();
         private volatile boolean isReleased;
 
         HoldingLoader() throws MalformedURLException {
@@ -85,16 +91,40 @@ class PreloadingTest {
 
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            Thread thread = Thread.currentThread();
-            if (thread.getName().equals("outbox-startup") && startupThreads.add(thread)) {
-                Eventually.within(Duration.ofMinutes(5), () -> isReleased || isApplicationJoining());
+            for (Thread thread : liveStartupThreads()) {
+                if (!earlierThreads.contains(thread)) {
+                    holds.computeIfAbsent(thread, this::keepAlive).join();
+                }
             }
             return super.loadClass(name, resolve);
         }
 
-        private boolean isApplicationJoining() {
-            return Stream.of(application.getStackTrace())
-                    .anyMatch(frame -> frame.toString().contains("java.lang.Thread.join("));
+        private List<Thread> liveStartupThreads() {
+            ThreadGroup group = application.getThreadGroup();
+            Thread[] threads = new Thread[2 * group.activeCount() + 10];
+            return Arrays.stream(threads, 0, group.enumerate(threads))
+                    .filter(thread -> thread.getName().equals("outbox-startup"))
+                    .toList();
+        }
+
+        /**
+         * A thread needs its own monitor to end, and so does a thread that joins it. Holding that monitor lets the work finish, which the
+         * start may wait for in other ways. The result is complete once the monitor is held.
+         */
+        private CompletableFuture<Void> keepAlive(Thread startup) {
+            CompletableFuture<Void> isHeld = new CompletableFuture<>();
+            Thread.ofPlatform().daemon().start(() -> {
+                synchronized (startup) {
+                    isHeld.complete(null);
+                    Eventually.within(Duration.ofMinutes(5), () -> isReleased || isBlockingApplication());
+                }
+            });
+            return isHeld;
+        }
+
+        private boolean isBlockingApplication() {
+            ThreadInfo waiting = ManagementFactory.getThreadMXBean().getThreadInfo(application.threadId());
+            return waiting.getLockOwnerId() == Thread.currentThread().threadId();
         }
 
         boolean hasLoaded(String name) {

@@ -48,6 +48,7 @@ record DelayingDriver(Driver driver, Consumer<String> onStep) implements Driver 
     }
 
     /** Takes what the target executes if a call does not say, which for a connection is its commit. */
+    @SuppressWarnings("ReferenceEquality") // equals would call the handler again
     private <T> T wrap(Class<T> type, Object target, String preparedSql) {
         InvocationHandler handler = (proxy, method, arguments) -> {
             String name = method.getName();

@@ -75,8 +75,8 @@ public final class Delays implements BeforeEachCallback, AfterEachCallback {
         plan = null;
         if (SEED != null) {
             context.getExecutionException()
-                    .ifPresent(failure ->
-                            failure.addSuppressed(new Exception("To repeat its delays, add -D" + PROPERTY + "=" + SEED)));
+                    .ifPresent(failure -> failure.addSuppressed(
+                            new Exception("To repeat its delays, add -D" + PROPERTY + "=" + SEED)));
         }
     }
 

@@ -24,9 +24,8 @@ public final class LoggedFailures extends TurboFilter implements BeforeAllCallba
     @Override
     public FilterReply decide(
             Marker marker, Logger logger, Level level, String format, Object[] arguments, Throwable thrown) {
-        Object last = thrown != null || arguments == null || arguments.length == 0
-                ? thrown
-                : arguments[arguments.length - 1];
+        Object last =
+                thrown != null || arguments == null || arguments.length == 0 ? thrown : arguments[arguments.length - 1];
         if (last instanceof Throwable error) {
             BackgroundFailures.report(Thread.currentThread(), error);
         }
