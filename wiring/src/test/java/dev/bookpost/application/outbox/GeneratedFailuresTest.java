@@ -38,6 +38,12 @@ class GeneratedFailuresTest {
         check(LongStream.of(2_788, 2_012, 3_352, 5_043, 1_702, 61_847, 901_093));
     }
 
+    /** An email that expires after ten minutes loses three replies in an outage of 45, and is dead instead of expired. */
+    @Test
+    void the_last_attempt_before_an_expiry_may_lose_its_reply_too() {
+        check(LongStream.of(903_025));
+    }
+
     /** A rate limit woke the whole backlog every second, and emails were woken faster than they were claimed, or without end. */
     @Test
     void the_promises_hold_for_seeds_that_caused_too_many_writes() {

@@ -101,7 +101,7 @@ final class Promises {
             return true;
         }
         if (reply.is(Meaning.LOST) && !isFiltered(email)) {
-            return isUncertain(email) && mayLostRepliesKill();
+            return isUncertain(email) && (mayLostRepliesKill() || lostLastReplyBeforeExpiry(email));
         }
         return failures(email) > 0 && mayDieOfRefusals(email);
     }
@@ -110,6 +110,13 @@ final class Promises {
         return fault.scope() != Scope.PROVIDER
                 || crashes() > 0
                 || fault.length().compareTo(simulation.primary.hasKeys ? Duration.ofHours(23) : HOUR) > 0;
+    }
+
+    /** An email's third attempt is withheld during an outage, but only until 30 seconds before the email expires. */
+    private static boolean lostLastReplyBeforeExpiry(SimulatedEmail email) {
+        return email.lifetime != null
+                && email.tries.stream().filter(each -> each.outcome().reply().code() == 0).count() == 3
+                && email.tries.getLast().at().compareTo(email.enqueuedAt.plus(email.lifetime).minusSeconds(30)) >= 0;
     }
 
     private boolean mayDieOfRefusals(SimulatedEmail email) {
