@@ -26,9 +26,15 @@ public final class LocalMysql implements AutoCloseable {
 
     /** Returns before the server accepts connections. */
     public LocalMysql(SQLDialect product, Path server, List<String> options) {
+        this(product, server, options, Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    /** Creates its directory in this folder. */
+    LocalMysql(SQLDialect product, Path server, List<String> options, Path parent) {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
-            directory = Files.createTempDirectory("bookpost-" + product.name().toLowerCase(Locale.ROOT));
+            directory = Files.createTempDirectory(
+                    parent, "bookpost-" + product.name().toLowerCase(Locale.ROOT));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package dev.bookpost.tests.jdbc;
 
+import dev.bookpost.db.ScratchPostgres;
 import dev.bookpost.tests.Eventually;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -80,7 +81,11 @@ public final class MysqlServer implements AutoCloseable {
             container.start();
             url = rootUrl(product, container.getHost(), container.getFirstMappedPort());
         } else {
-            local = new LocalMysql(SQLDialect.valueOf(product.name()), program(choice, property), OPTIONS);
+            local = new LocalMysql(
+                    SQLDialect.valueOf(product.name()),
+                    program(choice, property),
+                    OPTIONS,
+                    ScratchPostgres.parentFolder());
             url = rootUrl(product, "127.0.0.1", local.port());
         }
         awaitConnection();
