@@ -7,16 +7,8 @@
   <name>Bookpost booking tests</name>
   <description>The service, through its API, pages and commands</description>
 
-  <!-- These have the default scope, so that the system tests inherit them. -->
   <dependencies>
-    <dependency><groupId>dev.bookpost</groupId><artifactId>bootstrap</artifactId></dependency>
-    <dependency><groupId>dev.bookpost</groupId><artifactId>tests-support</artifactId></dependency>
-    <dependency>
-      <groupId>dev.bookpost</groupId><artifactId>bookpost-outbox-testkit</artifactId><version>${project.version}</version>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId></dependency>
-    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId></dependency>
-    <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>1.3.0</version></dependency>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>tests-booking-fixtures</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

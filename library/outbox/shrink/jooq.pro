@@ -2,7 +2,7 @@
 # A new query needs no rule: everything that our classes use is found at each build.
 -keep class !dev.bookpost.shaded.**,dev.bookpost.** { *; }
 
-# jOOQ reaches these by reflection. PackagedContractsTest runs the stores' contracts on the result.
+# jOOQ reaches these by reflection. PackagedContracts runs the stores' contracts on the result.
 # An application's jooq-settings.xml is read into these, by their fields and annotations.
 -keep class dev.bookpost.shaded.jooq.conf.** { *; }
 # EnumSet and EnumMap call values(). ProGuard does not see that, as in jOOQ's parser.

@@ -10,19 +10,23 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.persistence.Database;
-import dev.bookpost.testkit.OutboxContract;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Names and addresses do not stay longer than they are needed. */
 class ForgettingTest {
+
+    public record Greeting(String name) {}
 
     private final Transactions transactions = new Database(TestDatabase.shared()).transactions(() -> {});
 
@@ -81,7 +85,8 @@ class ForgettingTest {
     void dead_mails_lose_their_contents_and_finished_ones_their_record() {
         for (int mail = 0; mail < 3; mail++) {
             transactions.call(tx -> {
-                tx.outbox().add(OutboxContract.greeting("greeting", null));
+                tx.outbox().add(new NewMail("greeting", UUID.randomUUID(), null, new EmailAddress("minji@mail.example"),
+                        Locale.KOREAN, new Greeting("민지"), null, null));
                 return null;
             });
         }

@@ -72,6 +72,10 @@ public final class TestDatabase {
         return url;
     }
 
+    public static String copy(String url, String name) {
+        return SERVER.copyDatabase(url, name);
+    }
+
     public static String createEmpty(String name) {
         return SERVER.createDatabase(name);
     }

@@ -12,13 +12,13 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
-import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.QueuedEmails;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
+import dev.bookpost.tests.outbox.AcceptingGateway;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,7 +117,7 @@ abstract class DeskFixture {
     }
 
     List<Mail> deliver() {
-        FakeGateway gateway = new FakeGateway();
+        AcceptingGateway gateway = new AcceptingGateway();
         runtime.sendDue(Providers.unnamed(gateway), new DispatchObserver() {});
         return gateway.given();
     }

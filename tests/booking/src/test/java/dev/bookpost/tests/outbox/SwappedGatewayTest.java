@@ -6,7 +6,6 @@ import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
@@ -22,7 +21,7 @@ class SwappedGatewayTest {
         settings.httpPort = 0;
         settings.publicUrl = "https://studio.example";
         settings.mailFrom = new EmailAddress("hello@studio.example");
-        FakeGateway gateway = new FakeGateway();
+        AcceptingGateway gateway = new AcceptingGateway();
 
         try (Bookpost bookpost = new Bookpost(settings, null, gateway)) {
             new Client("http://127.0.0.1:" + bookpost.httpPort(), null)

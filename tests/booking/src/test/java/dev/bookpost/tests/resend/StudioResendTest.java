@@ -18,11 +18,11 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
-import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
+import dev.bookpost.tests.outbox.AcceptingGateway;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -102,7 +102,7 @@ class StudioResendTest {
     }
 
     private List<Mail> deliver() {
-        FakeGateway gateway = new FakeGateway();
+        AcceptingGateway gateway = new AcceptingGateway();
         runtime.sendDue(Providers.unnamed(gateway), new DispatchObserver() {});
         return gateway.given();
     }

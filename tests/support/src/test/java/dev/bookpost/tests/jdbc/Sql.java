@@ -27,6 +27,11 @@ public record Sql(String url) {
         return new Sql(TestDatabase.create("scratch" + DATABASES.incrementAndGet()));
     }
 
+    /** Returns a new database with the same contents. Nothing may be connected to this one. */
+    public Sql copy() {
+        return new Sql(TestDatabase.copy(url, "scratch" + DATABASES.incrementAndGet()));
+    }
+
     public void execute(String sql) {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {

@@ -27,7 +27,7 @@ class DependenciesTest {
 
     @Test
     void there_are_no_new_package_cycles() throws IOException {
-        List<String> released = Files.readAllLines(Path.of("src/test/resources/released/package-cycles.txt"));
+        List<String> released = Files.readAllLines(Path.of("src/test/resources/package-cycles.txt"));
         assertThat(DependencyGraph.of(ProductionClasses.ALL, JavaClass::getPackageName)
                         .cyclicEdges())
                 .filteredOn(edge -> !released.contains(edge))

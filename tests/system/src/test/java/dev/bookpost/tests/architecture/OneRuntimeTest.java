@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.application.outbox.DispatcherClock;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
 import org.junit.jupiter.api.Test;
 
@@ -28,10 +29,8 @@ class OneRuntimeTest {
     }
 
     @Test
-    void any_other_class_that_does_breaks_the_rule() throws ClassNotFoundException {
-        Class<?> offender = Class.forName("dev.bookpost.tests.DispatcherTest");
-
-        assertThat(RULE.evaluate(new ClassFileImporter().importClasses(offender))
+    void any_other_class_that_does_breaks_the_rule() {
+        assertThat(RULE.evaluate(new ClassFileImporter().importClasses(DispatcherClock.class))
                         .hasViolation())
                 .isTrue();
     }

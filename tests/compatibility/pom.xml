@@ -1,0 +1,19 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>dev.bookpost</groupId><artifactId>tests</artifactId><version>0.12.0</version></parent>
+  <artifactId>tests-compatibility</artifactId>
+  <name>Bookpost compatibility tests</name>
+  <description>The classes, routes, commands and settings that have been released</description>
+
+  <dependencies>
+    <!-- It comes first: before it is packaged, the library has classes with the same names as those of adapters-persistence. -->
+    <dependency><groupId>dev.bookpost</groupId><artifactId>bootstrap</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>tests-booking-fixtures</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>tests-outbox-fixtures</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>tests-bench</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <!-- JavaApiTest loads every public class, including the one for code generation. -->
+    <dependency><groupId>org.jooq</groupId><artifactId>jooq-meta</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

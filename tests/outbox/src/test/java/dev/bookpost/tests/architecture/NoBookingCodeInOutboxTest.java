@@ -1,0 +1,3 @@
+package dev.bookpost.tests.architecture;
+
+class NoBookingCodeInOutboxTest extends NoBookingCodeContract {}

@@ -1,0 +1,30 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>dev.bookpost</groupId><artifactId>tests</artifactId><version>0.12.0</version></parent>
+  <artifactId>tests-packaging</artifactId>
+  <name>Bookpost packaging tests</name>
+  <description>The launcher, the library's jars and the examples</description>
+
+  <dependencies>
+    <!-- It comes first: before it is packaged, the library has classes with the same names as those of adapters-persistence. -->
+    <dependency><groupId>dev.bookpost</groupId><artifactId>bootstrap</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>tests-booking-fixtures</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>tests-outbox-fixtures</artifactId><scope>test</scope></dependency>
+    <!-- PackagedApiTest loads every public class, including the one for code generation. -->
+    <dependency><groupId>org.jooq</groupId><artifactId>jooq-meta</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <id>all</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.bookpost</groupId><artifactId>bookpost-examples</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

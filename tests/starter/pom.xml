@@ -1,0 +1,50 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>dev.bookpost</groupId><artifactId>tests</artifactId><version>0.12.0</version></parent>
+  <artifactId>tests-starter</artifactId>
+  <name>Bookpost starter tests</name>
+  <description>The Spring Boot starter, and other applications that use the published library</description>
+
+  <properties>
+    <maven.test.additionalClasspath>${test.logging}</maven.test.additionalClasspath>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>tests-outbox-fixtures</artifactId><scope>test</scope></dependency>
+    <!-- The JTA pool of Quarkus, and Atomikos. -->
+    <dependency><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>2.8</version></dependency>
+    <dependency><groupId>io.agroal</groupId><artifactId>agroal-narayana</artifactId><version>2.8</version></dependency>
+    <dependency>
+      <groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>7.3.4.Final</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.jboss</groupId><artifactId>jboss-transaction-spi</artifactId><version>8.0.0.Final</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>3.6.3.Final</version></dependency>
+    <dependency><groupId>jakarta.resource</groupId><artifactId>jakarta.resource-api</artifactId><version>2.1.0</version></dependency>
+    <dependency><groupId>com.atomikos</groupId><artifactId>transactions-jta</artifactId><version>6.0.0</version><classifier>jakarta</classifier></dependency>
+    <dependency>
+      <groupId>com.atomikos</groupId><artifactId>transactions-jdbc</artifactId><version>6.0.0</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- Other pools, a JDBC tracer, Liquibase, and the spies of applications. -->
+    <dependency><groupId>com.alibaba</groupId><artifactId>druid</artifactId><version>1.2.27</version></dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId><version>2.13.0</version>
+      <exclusions><exclusion><groupId>jakarta.transaction</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>org.apache.tomcat</groupId><artifactId>tomcat-dbcp</artifactId><version>10.1.48</version></dependency>
+    <dependency><groupId>org.apache.tomcat</groupId><artifactId>tomcat-jdbc</artifactId><version>10.1.48</version></dependency>
+    <dependency>
+      <groupId>net.ttddyy.observation</groupId><artifactId>datasource-micrometer</artifactId><version>1.1.2</version>
+      <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- Later versions send usage statistics. -->
+    <dependency><groupId>org.liquibase</groupId><artifactId>liquibase-core</artifactId><version>4.29.2</version></dependency>
+    <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>5.23.0</version></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,3 @@
+package dev.bookpost.tests.architecture;
+
+class NoBookingCodeInStarterTest extends NoBookingCodeContract {}

@@ -1,0 +1,47 @@
+package dev.bookpost.tests.spring;
+
+import dev.bookpost.tests.jdbc.H2Database;
+import org.junit.jupiter.api.Nested;
+
+class StarterOnH2Test {
+
+    @Nested
+    class CallerTransaction extends CallerTransactionContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class XaTransaction extends XaTransactionContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class Pools extends PoolsContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class StarterSchema extends StarterSchemaContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class Starter extends StarterContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+}

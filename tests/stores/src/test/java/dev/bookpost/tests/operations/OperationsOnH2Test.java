@@ -1,0 +1,51 @@
+package dev.bookpost.tests.operations;
+
+import dev.bookpost.tests.alerts.LossContract;
+import dev.bookpost.tests.jdbc.H2Database;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+class OperationsOnH2Test {
+
+    @Nested
+    class Incidents extends IncidentContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    @Tag("slow")
+    class Support extends SupportContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class Losses extends LossContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    @Tag("slow")
+    class Console extends ConsoleContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class Capture extends CaptureContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+}

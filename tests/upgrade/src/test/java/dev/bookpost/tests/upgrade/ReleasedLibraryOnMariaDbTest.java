@@ -1,0 +1,13 @@
+package dev.bookpost.tests.upgrade;
+
+import dev.bookpost.tests.jdbc.MysqlServer;
+import org.junit.jupiter.api.Tag;
+
+@Tag("slow")
+class ReleasedLibraryOnMariaDbTest extends ReleasedLibraryOnMysqlServers {
+
+    @Override
+    MysqlServer server() {
+        return MysqlServer.shared(MysqlServer.Product.MARIADB);
+    }
+}
