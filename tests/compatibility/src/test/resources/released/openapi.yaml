@@ -1359,6 +1359,17 @@ components:
           type: [object, 'null']
           additionalProperties: { type: string }
           examples: [{ mon: '07:00-13:00, 14:00-22:00', fri: '22:00-02:00' }]
+        firstDay:
+          type: string
+          format: date
+          description: The first day on which a session can start, in `timeZone`. Without it, there is no limit.
+        lastDay:
+          type: string
+          format: date
+          description: |
+            The last such day, which must not be before `firstDay`. A time that starts outside these days gets
+            `outside-hours`, a series ends here, and a class's bookings outside them are `calledOff`. After this day,
+            only staff find the resource in the list.
         closures: { $ref: '#/components/schemas/Closures' }
         lengths: { type: array, items: { type: integer }, description: Allowed lengths in minutes; empty allows any length }
         everyMinutes: { type: integer, description: 'Interval between start times, counted from each opening time' }
@@ -1390,6 +1401,8 @@ components:
         reminderLead: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/reminderLead' }, { type: 'null' }] }
         archived: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/archived' }, { type: 'null' }] }
         hours: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/hours' }, { type: 'null' }] }
+        firstDay: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/firstDay' }, { type: 'null' }] }
+        lastDay: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/lastDay' }, { type: 'null' }] }
         closures: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/closures' }, { type: 'null' }] }
         lengths: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/lengths' }, { type: 'null' }] }
         everyMinutes: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/everyMinutes' }, { type: 'null' }] }
