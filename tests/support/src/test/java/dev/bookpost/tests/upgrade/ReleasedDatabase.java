@@ -12,6 +12,8 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
@@ -29,6 +31,8 @@ public enum ReleasedDatabase {
     FORMAT_8("format-8", "2027-01-01"),
     FORMAT_9("format-9", "2027-01-02"),
     FORMAT_10("format-10", "2027-01-03"),
+    /** Nothing in format 11 ages before 2037, so load it and its library's tables with {@link #loadUnshifted}. */
+    FORMAT_11("format-11", "2027-01-04"),
     /** The {@code bookpost} schema of an application that uses the library of 0.3. */
     LIBRARY_3("library-3", "2026-12-25"),
     LIBRARY_4("format-4-library-postgresql", "2026-12-26"),
@@ -37,12 +41,17 @@ public enum ReleasedDatabase {
     LIBRARY_7("format-7-library-postgresql", "2026-12-31"),
     LIBRARY_8("format-8-library-postgresql", "2027-01-01"),
     LIBRARY_9("format-9-library-postgresql", "2027-01-02"),
-    LIBRARY_10("format-10-library-postgresql", "2027-01-03");
+    LIBRARY_10("format-10-library-postgresql", "2027-01-03"),
+    LIBRARY_11("format-11-library-postgresql", "2027-01-04");
 
     private static final Pattern DATE = Pattern.compile("20\\d\\d-\\d\\d-\\d\\d(?=[ T]\\d\\d:|['\"])");
 
     @SuppressWarnings("TimeInStaticInitializer") // The dump and its expectations need the same shift.
     private static final LocalDate TWO_DAYS_AGO = LocalDate.now(ZoneOffset.UTC).minusDays(2);
+
+    // Each dump is loaded once, and each test gets a copy that has not been migrated yet.
+    private static final Map<ReleasedDatabase, Sql> SHIFTED = new ConcurrentHashMap<>();
+    private static final Map<ReleasedDatabase, Sql> UNSHIFTED = new ConcurrentHashMap<>();
 
     private final String file;
     private final LocalDate writtenOn;
@@ -53,8 +62,8 @@ public enum ReleasedDatabase {
     }
 
     public Sql load() {
-        Sql database = Sql.emptyDatabase();
-        database.execute(read(".sql"));
+        Sql database =
+                SHIFTED.computeIfAbsent(this, release -> loadDump(read(".sql"))).copy();
         if (includes(FORMAT_8)) { // The vouched request is held for only a day.
             database.execute("update booking set hold_until = now() + interval '1 day'"
                     + " where id in (select booking_id from booking_terms where address_vouched)");
@@ -67,15 +76,21 @@ public enum ReleasedDatabase {
         return database;
     }
 
-    /** Whether this is that database of the service, or a later one. From format 7 on, each was migrated from the last. */
+    /** Whether this is that database of the service, or a later one. Formats 7 to 10 were each migrated from the last. */
     boolean includes(ReleasedDatabase earlier) {
-        return name().startsWith("FORMAT_") && compareTo(earlier) >= 0;
+        return compareTo(earlier) >= 0 && compareTo(FORMAT_10) <= 0;
     }
 
     /** Keeps the original dates, which are also those in a backup of it. */
     Sql loadUnshifted() {
+        return UNSHIFTED
+                .computeIfAbsent(this, release -> loadDump(Scripts.read("formats/" + file + ".sql")))
+                .copy();
+    }
+
+    private static Sql loadDump(String dump) {
         Sql database = Sql.emptyDatabase();
-        database.execute(Scripts.read("formats/" + file + ".sql"));
+        database.execute(dump);
         return database;
     }
 

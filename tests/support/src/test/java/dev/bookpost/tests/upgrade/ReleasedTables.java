@@ -44,8 +44,7 @@ public final class ReleasedTables {
                 statement.execute(sql);
             }
         }
-        shiftTimes(new Sql(url), AGE);
-        return url;
+        return withShiftedTimes(format, url);
     }
 
     /** Returns the URL of a copy in this folder. */
@@ -55,7 +54,14 @@ public final class ReleasedTables {
             Files.copy(file, folder.resolve("shop.mv.db"));
         }
         String url = "jdbc:h2:file:" + folder.resolve("shop") + ";USER=sa";
-        shiftTimes(new Sql(url), AGE);
+        return withShiftedTimes(format, url);
+    }
+
+    /** Nothing in format 11 ages before 2037. */
+    private static String withShiftedTimes(int format, String url) {
+        if (format < 11) {
+            shiftTimes(new Sql(url), AGE);
+        }
         return url;
     }
 

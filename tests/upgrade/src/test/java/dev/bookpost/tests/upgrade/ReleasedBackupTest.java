@@ -33,7 +33,8 @@ class ReleasedBackupTest {
         "FORMAT_7, format-7-backup.gz",
         "FORMAT_8, format-8-backup.gz",
         "FORMAT_9, format-9-backup.gz",
-        "FORMAT_10, format-10-backup.gz"
+        "FORMAT_10, format-10-backup.gz",
+        "FORMAT_11, format-11-backup.gz"
     })
     void a_released_backup_restores_to_the_same_data_as_an_upgrade(ReleasedDatabase release, String file)
             throws IOException {
@@ -76,11 +77,18 @@ class ReleasedBackupTest {
         if (release == ReleasedDatabase.FORMAT_10) {
             assertAdditionsOfFormat10(restored);
         }
+        if (release == ReleasedDatabase.FORMAT_11) {
+            assertThat(restored.column("select id from email_outbox where dead and set_aside_at is not null"))
+                    .hasSize(4)
+                    .hasSameElementsAs(
+                            ReleasedLosses.idsOf(release.expectations().findParents("setAside")));
+        }
+        String recipient = release == ReleasedDatabase.FORMAT_11 ? "kim@example.test" : "shop@example.test";
         String key = release.expectations().path("secretKey").asText();
         // The dates in the file are fixed. This email has no expiry, so it is sent in any year.
         try (TestService service = new TestService(restored.url(), 4, settings -> settings.secretKey = key)) {
             service.operator().post("/api/outbox/resume", "").expect(200);
-            Eventually.until(() -> service.recipients().contains("shop@example.test"));
+            Eventually.until(() -> service.recipients().contains(recipient));
             assertThat(service.invite("new@example.test")).isEqualTo(201);
             assertThat(restored.column("select seq from email")).doesNotHaveDuplicates();
         }

@@ -30,4 +30,17 @@ class ReleasedLibraryOnH2Test {
             return fixture("format-10-library-h2-scripted");
         }
     }
+
+    @Nested
+    class Format11 extends Format11LibraryContract {
+        @Override
+        String load() throws IOException {
+            return ReleasedTables.loadH2File(11, folder);
+        }
+
+        @Override
+        JsonNode expectedEmails() throws IOException {
+            return ReleasedLibraryFixture.fixture("format-11-library-h2");
+        }
+    }
 }

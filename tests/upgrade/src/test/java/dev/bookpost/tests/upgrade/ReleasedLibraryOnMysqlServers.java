@@ -5,6 +5,7 @@ import dev.bookpost.tests.jdbc.MysqlServer;
 import java.io.IOException;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 
 /** MariaDB and MySQL both open the dumps that were taken from MariaDB. */
 abstract class ReleasedLibraryOnMysqlServers {
@@ -26,6 +27,24 @@ abstract class ReleasedLibraryOnMysqlServers {
         @Override
         protected JsonNode scriptedEmails() throws IOException {
             return fixture("format-10-library").at("/scripted/mariadb");
+        }
+    }
+
+    @Nested
+    class Format11 extends Format11LibraryContract {
+        @Override
+        String load() throws SQLException {
+            return ReleasedTables.loadMariaDbDump(11, server().createDatabase());
+        }
+
+        @Override
+        JsonNode expectedEmails() throws IOException {
+            return ReleasedLibraryFixture.fixture("format-11-library").path("mariadb");
+        }
+
+        @Test
+        void a_dump_of_a_running_outbox_sets_the_queued_emails_aside_too() throws IOException {
+            assertDumpOfRunningOutboxIsRecognised();
         }
     }
 }

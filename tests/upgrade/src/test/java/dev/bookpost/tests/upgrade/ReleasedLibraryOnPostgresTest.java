@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class ReleasedLibraryOnPostgresTest {
@@ -23,6 +24,24 @@ class ReleasedLibraryOnPostgresTest {
         @Override
         protected JsonNode scriptedEmails() throws IOException {
             return fixture("format-10-library").at("/scripted/postgresql");
+        }
+    }
+
+    @Nested
+    class Format11 extends Format11LibraryContract {
+        @Override
+        String load() {
+            return ReleasedDatabase.LIBRARY_11.loadUnshifted().url();
+        }
+
+        @Override
+        JsonNode expectedEmails() throws IOException {
+            return ReleasedLibraryFixture.fixture("format-11-library").path("postgresql");
+        }
+
+        @Test
+        void a_dump_of_a_running_outbox_sets_the_queued_emails_aside_too() throws IOException {
+            assertDumpOfRunningOutboxIsRecognised();
         }
     }
 }
