@@ -80,7 +80,8 @@ public final class MysqlOutboxStore implements OperatorStore {
 
     /** Uses the tables with this prefix in this database, or on H2 in this schema. */
     public MysqlOutboxStore(DataSource dataSource, SQLDialect dialect, String database, String prefix) {
-        transactions = new OwnTransactions(dataSource, TableNames.configuration(dialect, database, prefix));
+        transactions = new OwnTransactions(
+                dataSource, H2FreshReads.addTo(TableNames.configuration(dialect, database, prefix)));
     }
 
     @Override
