@@ -53,8 +53,10 @@ record DeadEmails(DSLContext db) {
     }
 
     private List<RequeueRule.Facts> factsOf(Condition byKey) {
-        Condition hasLaterEmail =
-                lastSeqInGroup(true).gt(EMAIL.SEQ).or(lastSeqInGroup(false).gt(EMAIL.SEQ));
+        // For an email without a group, H2 would search the index for null, and so read the whole history.
+        Condition hasLaterEmail = EMAIL.GROUP_KEY
+                .isNotNull()
+                .and(lastSeqInGroup(true).gt(EMAIL.SEQ).or(lastSeqInGroup(false).gt(EMAIL.SEQ)));
         Condition isSuppressed =
                 DSL.exists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)));
         return db.select(
