@@ -27,6 +27,7 @@ short_run=(-XX:TieredStopAtLevel=1)
 maven() {
   # The linters load a lot of code, and the quick compiler's default code cache is small.
   local options='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:MetaspaceSize=512m'
+  options+=' -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
   selects_collector "${MAVEN_OPTS:-}" || options+=' -XX:+UseParallelGC'
   [ ! -d /sys/kernel/mm/transparent_hugepage ] || options+=' -XX:+UseTransparentHugePages -Xlog:pagesize=off'
   # Maven's own libraries use features that newer JDKs warn about.

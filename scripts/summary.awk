@@ -1,4 +1,4 @@
-# Ends a run of test or verify with each failure's cause and log, and the totals. It exits with 1 if the run failed.
+# Ends a run of test or verify with the slowest classes, each failure's cause and log, and the totals. It exits with 1 if the run failed.
 # Input: the paths of Surefire's text reports, and then Maven's log.
 # Variables: status is Maven's exit status, sources is its directory, and needs_tests is 1 if the run selected particular tests.
 
@@ -29,7 +29,7 @@ function print_failures(report,    line, output, lines_left, has_place, has_fail
         print "  at " line
         has_place = 1
       }
-    } else if (line ~ /^Caused by: / || (line != "" && lines_left-- > 0)) {
+    } else if (line ~ /^Caused by: |-Dtest\.delays=/ || (line != "" && lines_left-- > 0)) {
       print "  " shortened(line)
     }
   }
@@ -42,6 +42,16 @@ function print_failures(report,    line, output, lines_left, has_place, has_fail
   }
 }
 
+function print_slowest_classes(    rank, name, slowest) {
+  for (rank = 1; rank <= 5; rank++) {
+    slowest = ""
+    for (name in seconds) if (slowest == "" || seconds[name] > seconds[slowest]) slowest = name
+    if (slowest == "") return
+    printf "%s%5d s  %s\n", rank == 1 ? "\nThe slowest classes:\n" : "", seconds[slowest], slowest
+    delete seconds[slowest]
+  }
+}
+
 FILENAME != ARGV[2] {
   if (/-output\.txt$/) outputs[$0] = 1
   else reports[++report_count] = $0
@@ -51,6 +61,12 @@ FILENAME != ARGV[2] {
 {
   gsub(/\033\[0m/, "")
   last_lines[FNR % 10] = $0
+}
+
+/Tests run: .*Time elapsed: .* -- in / {
+  elapsed = $0
+  sub(/.*Time elapsed: /, "", elapsed)
+  seconds[$NF] += elapsed
 }
 
 # The totals of one module
@@ -77,8 +93,10 @@ previous ~ /^\[ERROR\] Crashed tests:/ { crashed_test = " in " $2 }
 { previous = $0 }
 
 END {
+  print_slowest_classes()
   for (i = 1; i <= report_count; i++) print_failures(reports[i])
   print ""
+  if (failed || crash_status != "") status = 1 # Maven goes on after a failed test, and then exits with 0.
   if (status) {
     for (i = 1; i <= finding_count && i <= 40; i++) print substr(findings[i], 1, 500)
     if (!failed && !finding_count) {
@@ -94,7 +112,6 @@ END {
     print "No test matched. A test with the tag slow needs ./bookpost verify, and one with the tag full also --part NAME. Otherwise, check the spelling."
     status = 1
   }
-  if (failed) status = 1
   print (status ? "FAILED" : "Passed") time ". Maven's log is in " ARGV[2]
   printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped
   exit status

@@ -19,9 +19,13 @@ quick_tests() {
 
 verify() {
   local goal=verify parts=() options=(--fail-at-end) seed='' chaos_only=false is_full=false has_linters=true
-  local selection='' run_logs=()
+  local selection='' run_logs=() since='' linted_modules='' tested_modules=''
   while [ $# -gt 0 ]; do
     case $1 in
+      --changed)
+        since=HEAD
+        [[ ${2:--} = -* ]] || { shift && since=$1; }
+        ;;
       --quick) goal="test" ;;
       --slow) options+=(-Pno-quick-tests) ;;
       -DskipLint | -DskipLint=*) has_linters=false options+=("$1") ;;
@@ -62,6 +66,12 @@ verify() {
   if [[ " ${options[*]} " = *' -Pno-quick-tests '* && ($goal = test || ${#parts[@]} -gt 0) ]]; then
     fail '--slow cannot be combined with --quick, --part or --full.'
   fi
+  if [ -n "$since" ]; then
+    if [[ ${#parts[@]} -gt 0 || " ${options[*]}" =~ \ (-pl|--projects|-Dtest=) ]]; then
+      fail '--changed chooses the tests itself. It cannot be combined with --part, --full, --chaos, -pl or -Dtest.'
+    fi
+    choose_modules "$since"
+  fi
   require_test_tools
   mkdir -p "$logs"
 
@@ -80,6 +90,8 @@ verify() {
     check_packages
   elif $chaos_only; then
     modules_at_once=1 verify_checkout chaos "${long_options[@]}"
+  elif [ -n "$tested_modules" ]; then
+    verify_chosen_modules
   elif [ ${#parts[@]} -eq 0 ]; then
     verify_checkout standard
   else
@@ -121,7 +133,7 @@ check_named_classes_ran() {
 require_test_tools() {
   local part
   require_build_tools
-  [ "$goal" = test ] || require curl jq ps openssl chromedriver psql mariadb
+  [ "$goal" = test ] || require curl git jq ps openssl chromedriver psql mariadb
   [ "$goal" = test ] || has_test_server mariadb "${options[@]}" || require mariadbd
   for part in "${parts[@]:-}"; do
     case $part in
@@ -173,6 +185,7 @@ test_checkout() {
     sources=$work/verify
     copy_sources "$sources" || return
   fi
+  [ -z "${tested_modules:-}" ] || mark_chosen_modules "$sources"
   run_tests "$sources" "$logs/$1.log" "${@:2}"
 }
 
@@ -234,8 +247,9 @@ check_packages() {
 
 # run_tests DIRECTORY LOG MAVEN_OPTION...
 run_tests() {
-  local status=0 needs_tests=0
-  set -- "$@" -Dsurefire.failIfNoSpecifiedTests=false "${options[@]}"
+  local status=0 needs_tests=0 modules_at_once=${modules_at_once:-6} # Many tests wait for a database or a timer.
+  # Maven would skip the modules that depend on one with a failed test. The summary fails the run instead.
+  set -- "$@" --also-make -Dmaven.test.failure.ignore -Dsurefire.failIfNoSpecifiedTests=false "${options[@]}"
   [[ " $*" != *' -Dtest='* && " $*" != *' -Dgroups='* ]] || needs_tests=1
   run_logs+=("$2")
   echo "Building and testing. Maven's log is in $2"

@@ -14,7 +14,7 @@ permissions:
 jobs:
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
@@ -31,7 +31,30 @@ jobs:
             target/logs
             **/target/surefire-reports
 
-  # The parts of ./bookpost verify --full run weekly and on request. The job above covers the part "standard".
+  # Weekly and on request, random delays look for races. A failure prints the seed that repeats it.
+  delays:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    env:
+      BOOKPOST_YES: 'true'
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: '25'
+          cache: maven
+      - run: ./bookpost verify -DskipLint -Dtest.delays=random
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: logs-delays
+          path: |
+            target/logs
+            **/target/surefire-reports
+
+  # The parts of ./bookpost verify --full run weekly and on request. The first job covers the part "standard".
   parts:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04

@@ -240,6 +240,25 @@ class LauncherTest {
         assertThat(launch(0, "verify")).doesNotContain("SumTest").endsWith("\n1 passed, 0 failed, 0 skipped\n");
     }
 
+    @Test
+    void a_failed_test_fails_the_run_although_maven_goes_on_with_the_other_modules() throws Exception {
+        mavenForVerify(RECORD_ARGUMENTS + "; echo '[ERROR] Tests run: 2, Failures: 0, Errors: 1, Skipped: 0'");
+
+        assertThat(launch(1, "test")).contains("FAILED").endsWith("\n2 passed, 1 failed, 0 skipped\n");
+        assertThat(mavenArguments()).contains("-Dmaven.test.failure.ignore");
+    }
+
+    @Test
+    void a_run_names_its_five_slowest_classes() throws Exception {
+        mavenForVerify("for time in 9.5 1203 0.01 75.2 3 20; do"
+                + " echo \"[INFO] Tests run: 1, Skipped: 0, Time elapsed: $time s -- in a.Takes$time\"; done; "
+                + ONE_TEST_PASSES);
+
+        assertThat(launch(0, "test"))
+                .containsSubsequence("slowest", "1203 s  a.Takes1203", "75 s", "20 s", "9 s", "3 s  a.Takes3")
+                .doesNotContain("a.Takes0.01");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -344,7 +363,7 @@ class LauncherTest {
 
     private void mavenForVerify(String body) throws IOException {
         jdk("jdks/current", 21);
-        for (String tool : List.of("jq", "ps", "openssl", "chromedriver", "psql", "mariadb", "mariadbd")) {
+        for (String tool : List.of("git", "jq", "ps", "openssl", "chromedriver", "psql", "mariadb", "mariadbd")) {
             script("bin/" + tool, "true");
         }
         script("bin/mvn", body);

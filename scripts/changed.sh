@@ -1,0 +1,86 @@
+# Part of the launcher: chooses what verify --changed runs. The rules are in tests/changes.txt.
+
+# choose_modules COMMIT
+# Sets the caller's linted_modules and tested_modules, which stay empty if everything must run.
+choose_modules() {
+  local git=(git -C "$root" -c core.quotePath=false) files file rule module long_parts='' word words command=''
+  require git
+  "${git[@]}" rev-parse --verify --quiet "$1^{commit}" >/dev/null ||
+    fail "--changed needs a Git checkout, and optionally one of its commits. Could not find $1."
+  files=$("${git[@]}" diff --name-only --no-renames --relative "$1" -- && "${git[@]}" ls-files --others --exclude-standard)
+  if [ -z "$files" ]; then
+    say "Nothing has changed since $1. To verify the last commit, use --changed HEAD~1."
+    exit 2
+  fi
+  while IFS= read -r file; do
+    rule=$(rule_for "$file") module=$(module_of "$file")
+    [[ " ${rule%|*} " != *' all '* || " $tested_modules " = *' all '* ]] || echo "Everything is verified, because of $file"
+    linted_modules+=" $module" tested_modules+=" $module tests/docs ${rule%|*}" long_parts+=" ${rule#*|}"
+  done <<<"$files"
+  for file in $(find_sources -path '*/src/test/*.java' -exec grep -lF -e "$files" {} + || true); do
+    tested_modules+=" $(module_of "$file")"
+  done
+  linted_modules=$(unique "$linted_modules") tested_modules=$(unique "$tested_modules")
+  if [[ " $tested_modules " = *' all '* ]]; then
+    linted_modules='' tested_modules=''
+  else
+    $has_linters || linted_modules=''
+    printf '%s\n' "Linting: ${linted_modules:-nothing}" "Testing: $tested_modules"
+  fi
+  read -r -a words <<<"$(unique "$long_parts")"
+  for word in ${words[@]+"${words[@]}"}; do
+    [[ $word = -* ]] && command+=" $word" || command+=" --part $word"
+  done
+  [ -z "$command" ] || echo "These changes also need long parts, which are not run now: ./bookpost verify$command"
+}
+
+# Prints "MODULES|PARTS" from the first row that matches a file.
+rule_for() {
+  local row rule patterns pattern
+  while IFS='|' read -r row rule; do
+    [[ -n $rule && $row != '#'* ]] || continue
+    read -r -a patterns <<<"$row"
+    for pattern in "${patterns[@]}"; do
+      # shellcheck disable=SC2053 # It is a pattern.
+      [[ $1 != $pattern ]] || { echo "$rule" && return; }
+    done
+  done <"$root/tests/changes.txt"
+  echo 'all|'
+}
+
+# Prints the module that has a source file, if any does. One module lints all examples.
+module_of() {
+  case $1 in
+    library/examples/*/src/*) echo library/examples ;;
+    */src/*) [ ! -f "$root/${1%%/src/*}/pom.xml" ] || echo "${1%%/src/*}" ;;
+  esac
+}
+
+unique() {
+  awk '{ for (i = 1; i <= NF; i++) if (!seen[$i]++) printf "%s%s", (count++ ? " " : ""), $i }' <<<"$1"
+}
+
+# Runs the chosen modules' tests, and builds the modules that they depend on without theirs.
+verify_chosen_modules() {
+  local profiles=(-Pall -Dtests.jvms=2) # Few modules would leave cores idle.
+  if [ "$goal" = test ]; then
+    profiles=()
+  elif ! [[ $tested_modules =~ tests/(stores|outbox|starter|upgrade|packaging) ]]; then # Only these need the library's jars.
+    goal=test profiles=(-DexcludedGroups=full -Dtests.jvms=2)
+  fi
+  test_checkout standard -Dchanged -pl "${tested_modules// /,}" ${profiles[@]+"${profiles[@]}"}
+}
+
+# mark_chosen_modules DIRECTORY
+# Maven's options apply to every module. These files turn on the profiles "lint" and "not-chosen" for single ones.
+mark_chosen_modules() {
+  local module
+  find "$1" -path "$1/target" -prune -o -path '*/target/chosen-to-*' -exec rm {} +
+  for module in $tested_modules; do
+    mkdir -p "$1/$module/target" && touch "$1/$module/target/chosen-to-test"
+  done
+  for module in $linted_modules; do
+    rm -rf "$1/$module"/target/{classes,test-classes} # Error Prone checks only what is compiled.
+    touch "$1/$module/target/chosen-to-lint"
+  done
+}
