@@ -15,11 +15,15 @@ choose_modules() {
   while IFS= read -r file; do
     rule=$(rule_for "$file") module=$(module_of "$file")
     [[ " ${rule%|*} " != *' all '* || " $tested_modules " = *' all '* ]] || echo "Everything is verified, because of $file"
-    linted_modules+=" $module" tested_modules+=" $module tests/docs ${rule%|*}" long_parts+=" ${rule#*|}"
+    linted_modules+=" $module" tested_modules+=" $module tests/docs ${rule%|*}" long_parts+=" ${rule#*|} $(parts_in "$file")"
   done <<<"$files"
-  for file in $(find_sources -path '*/src/test/*.java' -exec grep -lF -e "$files" {} + || true); do
+  files=$(grep '[./]' <<<"$files" || true) # The launcher's name is in every source file.
+  for file in $([ -z "$files" ] || find_sources -path '*/src/test/*.java' -exec grep -lF -e "$files" {} + || true); do
     tested_modules+=" $(module_of "$file")"
   done
+  if [ "$goal" = test ]; then # --quick does not build the examples.
+    tested_modules=${tested_modules//library\/examples/} linted_modules=${linted_modules//library\/examples/}
+  fi
   linted_modules=$(unique "$linted_modules") tested_modules=$(unique "$tested_modules")
   if [[ " $tested_modules " = *' all '* ]]; then
     linted_modules='' tested_modules=''
@@ -36,16 +40,22 @@ choose_modules() {
 
 # Prints "MODULES|PARTS" from the first row that matches a file.
 rule_for() {
-  local row rule patterns pattern
-  while IFS='|' read -r row rule; do
-    [[ -n $rule && $row != '#'* ]] || continue
+  local row modules long_parts patterns pattern
+  while IFS='|' read -r row modules long_parts; do
+    [[ -n $row && $row != '#'* ]] || continue
     read -r -a patterns <<<"$row"
     for pattern in "${patterns[@]}"; do
       # shellcheck disable=SC2053 # It is a pattern.
-      [[ $1 != $pattern ]] || { echo "$rule" && return; }
+      [[ $1 != $pattern ]] || { echo "$modules|$long_parts" && return; }
     done
   done <"$root/tests/changes.txt"
   echo 'all|'
+}
+
+# Prints the long parts that have tests in a file.
+parts_in() {
+  [[ $1 = */src/test/*.java && -f $root/$1 ]] || return 0
+  sed -n 's/^ *@Tag("\([a-z]*\)")$/\1/p' "$root/$1" | grep -vxE 'slow|full' | tr '\n' ' ' || true
 }
 
 # Prints the module that has a source file, if any does. One module lints all examples.
@@ -62,7 +72,7 @@ unique() {
 
 # Runs the chosen modules' tests, and builds the modules that they depend on without theirs.
 verify_chosen_modules() {
-  local profiles=(-Pall -Dtests.jvms=2) # Few modules would leave cores idle.
+  local profiles=(-Pall -Dtests.jvms=2) # With only a few modules, one JVM each would leave cores idle.
   if [ "$goal" = test ]; then
     profiles=()
   elif ! [[ $tested_modules =~ tests/(stores|outbox|starter|upgrade|packaging) ]]; then # Only these need the library's jars.

@@ -35,6 +35,7 @@ function print_failures(report,    line, output, lines_left, has_place, has_fail
   }
   close(report)
   if (has_failure) {
+    status = 1
     print "  Stack traces: " report
     output = report
     sub(/\.txt$/, "-output.txt", output)
@@ -76,6 +77,9 @@ FILENAME != ARGV[2] {
   skipped += $10
 }
 
+# Maven goes on after these, and then exits with 0.
+/There are test failures|There was a timeout in the fork/ { status = 1 }
+
 / SKIPPED$/ { modules_skipped++ }
 /^\[INFO\] Total time:/ { time = " in " $4 " " $5 }
 
@@ -96,7 +100,7 @@ END {
   print_slowest_classes()
   for (i = 1; i <= report_count; i++) print_failures(reports[i])
   print ""
-  if (failed || crash_status != "") status = 1 # Maven goes on after a failed test, and then exits with 0.
+  if (failed || crash_status != "") status = 1
   if (status) {
     for (i = 1; i <= finding_count && i <= 40; i++) print substr(findings[i], 1, 500)
     if (!failed && !finding_count) {

@@ -115,8 +115,15 @@ final class Promises {
     /** An email's third attempt is withheld during an outage, but only until 30 seconds before the email expires. */
     private static boolean lostLastReplyBeforeExpiry(SimulatedEmail email) {
         return email.lifetime != null
-                && email.tries.stream().filter(each -> each.outcome().reply().code() == 0).count() == 3
-                && email.tries.getLast().at().compareTo(email.enqueuedAt.plus(email.lifetime).minusSeconds(30)) >= 0;
+                && email.tries.stream()
+                                .filter(each -> each.outcome().reply().code() == 0)
+                                .count()
+                        == 3
+                && email.tries
+                                .getLast()
+                                .at()
+                                .compareTo(email.enqueuedAt.plus(email.lifetime).minusSeconds(30))
+                        >= 0;
     }
 
     private boolean mayDieOfRefusals(SimulatedEmail email) {

@@ -248,6 +248,19 @@ class LauncherTest {
         assertThat(mavenArguments()).contains("-Dmaven.test.failure.ignore");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "echo '12:00:00 [ERROR] There are test failures.'",
+                "echo '[ERROR] There was a timeout in the fork'",
+                "mkdir -p db/target/surefire-reports; echo 'a.B.c <<< FAILURE!' >db/target/surefire-reports/a.B.txt"
+            })
+    void a_failure_that_is_not_in_the_totals_fails_the_run_too(String failure) throws Exception {
+        mavenForVerify(ONE_TEST_PASSES + "; " + failure);
+
+        assertThat(launch(1, "test")).contains("FAILED. ");
+    }
+
     @Test
     void a_run_names_its_five_slowest_classes() throws Exception {
         mavenForVerify("for time in 9.5 1203 0.01 75.2 3 20; do"

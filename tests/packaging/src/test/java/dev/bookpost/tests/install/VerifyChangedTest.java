@@ -112,6 +112,27 @@ class VerifyChangedTest {
     }
 
     @Test
+    void a_changed_test_needs_only_the_long_parts_in_its_tags() throws Exception {
+        change("tests/booking-fixtures/src/test/A.java");
+        assertThat(verify(0, "--changed")).doesNotContain("--part");
+
+        shell("printf '@Tag(\"%s\")\\n' slow full load >tests/booking-fixtures/src/test/A.java");
+        assertThat(verify(0, "--changed")).contains("./bookpost verify --part load\n");
+    }
+
+    @Test
+    void a_quick_run_leaves_out_the_examples_and_the_launcher_selects_only_its_own_tests() throws Exception {
+        shell("mkdir -p db/src/test && echo 'package dev.bookpost;' >db/src/test/A.java && " + COMMIT);
+        shell("echo >>bookpost");
+        change("library/examples/jdbc/src/main/java/A.java");
+
+        verify(0, "--changed", "--quick");
+
+        assertThat(marked("test")).containsExactlyInAnyOrder("tests/packaging", "tests/docs");
+        assertThat(mavenArguments()).contains("test").doesNotContain("-Pall", "-DexcludedGroups=full");
+    }
+
+    @Test
     void mistakes_are_explained_before_anything_is_built() throws Exception {
         assertThat(verify(2, "--changed")).contains("Nothing has changed since HEAD");
         assertThat(verify(1, "--changed", "mian")).contains("Could not find mian");
