@@ -3,19 +3,24 @@ package dev.bookpost.tests.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.install.Shell;
-import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for contributors break silently when a module or a test class is moved or renamed. */
 class ContributingTest {
 
     @Test
-    void every_module_and_test_class_in_a_command_exists() throws IOException {
+    void every_module_and_test_class_in_a_command_exists(@TempDir Path folder) throws Exception {
+        List<Path> tests = new Shell(folder, Map.of())
+                .findTestSources().stream().map(Shell.PROJECT::resolve).toList();
         String guide = Files.readString(Shell.PROJECT.resolve("CONTRIBUTING.md"))
                 + Files.readString(Shell.PROJECT.resolve("tests/README.md"));
         List<String> commands =
@@ -29,7 +34,8 @@ class ContributingTest {
 
             Path searched = modules.isEmpty() ? Shell.PROJECT.resolve("tests") : modules.getFirst();
             for (String name : values("-Dtest=", command).toList()) {
-                assertThat(searched).as(command).isDirectoryRecursivelyContaining("glob:**/" + name + ".java");
+                PathMatcher named = FileSystems.getDefault().getPathMatcher("glob:**/" + name + ".java");
+                assertThat(tests).as(command).anyMatch(file -> file.startsWith(searched) && named.matches(file));
             }
         }
     }
