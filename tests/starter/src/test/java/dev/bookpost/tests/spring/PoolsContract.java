@@ -54,6 +54,7 @@ public abstract class PoolsContract {
     }
 
     private final FakeGateway gateway = new FakeGateway();
+    private final Set<Thread> earlierThreads = Thread.getAllStackTraces().keySet();
 
     protected abstract String createDatabase();
 
@@ -100,7 +101,7 @@ public abstract class PoolsContract {
         try (TestPool pool = open(kind, createDatabase())) {
             pool.reclaimAfterSeconds().accept(300);
             try (ConfigurableApplicationContext context = StarterContract.run(pool.source(), gateway)) {
-                context.getBean(JdbcMailOutbox.class).close();
+                stopOutbox(context);
                 pool.source().getConnection();
                 pool.source().getConnection();
 
@@ -123,7 +124,7 @@ public abstract class PoolsContract {
                 ConfigurableApplicationContext context = StarterContract.run(pool.source(), gateway);
                 LogRecorder log = new LogRecorder("dev.bookpost.spring.OutboxConnections")) {
             pool.validateOnBorrow().run();
-            context.getBean(JdbcMailOutbox.class).close();
+            stopOutbox(context);
             assertSendsFromAFullPool(context, kind); // so that HikariCP's spares are open
 
             killConnections(url);
@@ -148,7 +149,7 @@ public abstract class PoolsContract {
         try (RotatingLogin login = new RotatingLogin(createDatabase());
                 RefreshedPool refreshed = new RefreshedPool(() -> open(kind, login.url()));
                 ConfigurableApplicationContext context = StarterContract.run(refreshed.proxy(), gateway)) {
-            context.getBean(JdbcMailOutbox.class).close();
+            stopOutbox(context);
             login.changePassword();
 
             TestPool next = refreshed.refresh();
@@ -158,7 +159,15 @@ public abstract class PoolsContract {
         }
     }
 
-    /** The dispatcher must be stopped, so that a connection in use can only be the spare. */
+    /** Closing does not wait for a periodic check that is running, which could still borrow a connection. */
+    private void stopOutbox(ConfigurableApplicationContext context) {
+        context.getBean(JdbcMailOutbox.class).close();
+        Eventually.until(() -> Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !earlierThreads.contains(thread))
+                .noneMatch(thread -> thread.getName().matches("(outbox|housekeeping).*")));
+    }
+
+    /** The outbox must be stopped, so that a connection in use can only be the spare. */
     private static void awaitSpare(TestPool pool, Kind kind) {
         Eventually.until(() -> pool.inUse().getAsInt() == kind.reserved);
     }
