@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.jooq.SQLDialect;
@@ -77,8 +78,10 @@ class H2CommitTest {
         first.call(tx -> Optional.ofNullable(tx.report(UUID.randomUUID(), RelayState.REACHABLE, null)));
         OutboxTables.of(admin).imitateDump();
         OutboxTables.of(admin).passTime(Duration.ofHours(1));
+        AtomicBoolean hasAskedForLock = new AtomicBoolean();
         RestoreCheck secondCheck = RestoreCheck.of(second, work -> {
-            takeFirstStepOfCommit(); // It has seen the restore, and now asks for the lock.
+            hasAskedForLock.set(true);
+            takeFirstStepOfCommit();
             return second.manage(desk -> work.apply(desk.internal().restores()));
         });
 
@@ -93,6 +96,7 @@ class H2CommitTest {
             });
 
             assertThat(setAside).isOne();
+            assertThat(hasAskedForLock).isTrue();
             assertThat(recorded.messages()).isEmpty();
         }
     }

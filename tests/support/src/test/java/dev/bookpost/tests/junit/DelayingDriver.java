@@ -47,7 +47,7 @@ record DelayingDriver(Driver driver, Consumer<String> onStep) implements Driver 
         return connection == null ? null : wrap(Connection.class, connection, "commit");
     }
 
-    /** Takes what the target executes if a call does not say, which for a connection is its commit. */
+    /** {@code preparedSql} names the step of a call without SQL, such as {@code executeUpdate()} or {@code commit()}. */
     @SuppressWarnings("ReferenceEquality") // equals would call the handler again
     private <T> T wrap(Class<T> type, Object target, String preparedSql) {
         InvocationHandler handler = (proxy, method, arguments) -> {

@@ -53,8 +53,8 @@ public final class Delays implements BeforeEachCallback, AfterEachCallback {
         Duration delay = current == null ? Duration.ZERO : current.next(step);
         if (delay.isPositive()) {
             LOG.printf(
-                    "Delay of %d ms on %s: %s%n",
-                    delay.toMillis(), Thread.currentThread().getName(), step);
+                    "Delay of %d ms (seed %d) on %s: %s%n",
+                    delay.toMillis(), SEED, Thread.currentThread().getName(), step);
             try {
                 Thread.sleep(delay);
             } catch (InterruptedException e) {

@@ -76,7 +76,7 @@ public enum ReleasedDatabase {
         return database;
     }
 
-    /** Whether this is that database of the service, or a later one. Formats 7 to 10 were each migrated from the last. */
+    /** Whether this is that database of the service, or a later one up to format 10. Formats 7 to 10 were each migrated from the last. */
     boolean includes(ReleasedDatabase earlier) {
         return compareTo(earlier) >= 0 && compareTo(FORMAT_10) <= 0;
     }
