@@ -14,13 +14,12 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DelaysTest {
 
     private static final List<String> STEPS =
-            IntStream.range(0, 200).mapToObj(number -> "step " + number).toList();
+            IntStream.range(0, 600).mapToObj(number -> "step " + number).toList();
 
     private static Map<String, Duration> delays(long seed, List<String> steps) {
         DelayPlan plan = new DelayPlan(seed, "a test");
@@ -37,8 +36,9 @@ class DelaysTest {
     void the_delays_of_a_test_are_limited() {
         DelayPlan plan = new DelayPlan(7, "a test");
 
-        Duration total =
-                Stream.generate(() -> plan.next("claim")).limit(2_000_000).reduce(Duration.ZERO, Duration::plus);
+        Duration total = IntStream.range(0, 20_000)
+                .mapToObj(number -> plan.next("step " + number))
+                .reduce(Duration.ZERO, Duration::plus);
 
         assertThat(total).isBetween(DelayPlan.MOST_IN_ALL, DelayPlan.MOST_IN_ALL.plus(DelayPlan.LONGEST));
     }

@@ -15,9 +15,12 @@ final class DelayPlan {
     static final Duration LONGEST = Duration.ofMillis(400);
     static final Duration MOST_IN_ALL = Duration.ofSeconds(2);
 
-    /** A step that is repeated gets a smaller chance each time, or a loop would use up the delays of the whole test. */
-    private static final double FIRST_CHANCE = 0.03;
+    /** The test's own thread takes most steps, but it rarely matters when. The usual race is with a dispatcher that is late. */
+    private static final double CHANCE_ON_TEST_THREAD = 0.01;
 
+    private static final double CHANCE_ON_OTHER_THREADS = 0.1;
+
+    private final Thread testThread = Thread.currentThread();
     private final long seed;
     private final String test;
     private final Map<String, Integer> timesTaken = new HashMap<>();
@@ -32,7 +35,9 @@ final class DelayPlan {
     synchronized Duration next(String step) {
         int times = timesTaken.merge(step, 1, Integer::sum);
         var random = new SplittableRandom(new SplittableRandom(seed).nextLong() + Objects.hash(test, step, times));
-        if (random.nextDouble() >= FIRST_CHANCE / Math.sqrt(times) || total.compareTo(MOST_IN_ALL) >= 0) {
+        double chance = Thread.currentThread().equals(testThread) ? CHANCE_ON_TEST_THREAD : CHANCE_ON_OTHER_THREADS;
+        // A repeated step gets a smaller chance each time, or a loop would use up the delays of the whole test.
+        if (random.nextDouble() >= chance / Math.sqrt(times) || total.compareTo(MOST_IN_ALL) >= 0) {
             return Duration.ZERO;
         }
         Duration delay = Duration.ofMillis((long) Math.pow((double) LONGEST.toMillis(), random.nextDouble()));

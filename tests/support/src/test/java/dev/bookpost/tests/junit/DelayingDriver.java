@@ -3,6 +3,7 @@ package dev.bookpost.tests.junit;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Wraps a JDBC driver, and announces a step before and after each statement and commit. The service and nearly every pool in the tests
@@ -64,7 +66,14 @@ record DelayingDriver(Driver driver, Consumer<String> onStep) implements Driver 
                     ? wrap(method.getReturnType(), result, sql)
                     : result;
         };
-        return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, handler));
+        Class<?>[] types = Stream.concat(
+                        Stream.of(type), Stream.of(target.getClass().getInterfaces()))
+                .filter(each -> Modifier.isPublic(each.getModifiers()))
+                .distinct()
+                .toArray(
+                        Class<?>[]
+                                ::new); // PostgreSQL's XA data source casts a connection to the driver's own interface.
+        return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), types, handler));
     }
 
     private Object execute(String sql, Object target, Method method, Object[] arguments) throws Throwable {
