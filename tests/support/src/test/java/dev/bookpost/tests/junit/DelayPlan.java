@@ -18,7 +18,9 @@ final class DelayPlan {
     /** The test's own thread takes most steps, but it rarely matters when. The usual race is with a dispatcher that is late. */
     private static final double CHANCE_ON_TEST_THREAD = 0.01;
 
-    private static final double CHANCE_ON_OTHER_THREADS = 0.1;
+    private static final double CHANCE_ON_OTHER_THREADS = 0.03;
+    private static final double CHANCE_OF_LATE_START = 0.25;
+    private static final int LATE_STEPS = 2;
 
     private final Thread testThread = Thread.currentThread();
     private final long seed;
@@ -31,17 +33,36 @@ final class DelayPlan {
         this.test = test;
     }
 
-    /** Returns the delay for this step, which is usually zero. Delays of 1 to 20 ms are as likely as those of 20 to 400 ms. */
+    /** Returns the delay for this step of the calling thread, which is usually zero. */
     synchronized Duration next(String step) {
-        int times = timesTaken.merge(step, 1, Integer::sum);
-        var random = new SplittableRandom(new SplittableRandom(seed).nextLong() + Objects.hash(test, step, times));
-        double chance = Thread.currentThread().equals(testThread) ? CHANCE_ON_TEST_THREAD : CHANCE_ON_OTHER_THREADS;
-        // A repeated step gets a smaller chance each time, or a loop would use up the delays of the whole test.
-        if (random.nextDouble() >= chance / Math.sqrt(times) || total.compareTo(MOST_IN_ALL) >= 0) {
+        if (total.compareTo(MOST_IN_ALL) >= 0) {
             return Duration.ZERO;
         }
-        Duration delay = Duration.ofMillis((long) Math.pow((double) LONGEST.toMillis(), random.nextDouble()));
+        boolean isTestThread = Thread.currentThread().equals(testThread);
+        Duration delay = !isTestThread && startsLate() ? LONGEST : delayOf(step, isTestThread);
         total = total.plus(delay);
         return delay;
+    }
+
+    /** In some tests, all threads with one name are slow at first. For example, the dispatcher claims late. */
+    private boolean startsLate() {
+        String thread = Thread.currentThread().getName().replaceAll("\\d", "");
+        return timesTaken.merge(thread, 1, Integer::sum) <= LATE_STEPS
+                && randomFor(thread, 0).nextDouble() < CHANCE_OF_LATE_START;
+    }
+
+    /** Delays of 1 to 20 ms are as likely as those of 20 to 400 ms. */
+    private Duration delayOf(String step, boolean isTestThread) {
+        int times = timesTaken.merge(step, 1, Integer::sum);
+        SplittableRandom random = randomFor(step, times);
+        // A repeated step gets a smaller chance each time, or a loop would use up the delays of the whole test.
+        double chance = (isTestThread ? CHANCE_ON_TEST_THREAD : CHANCE_ON_OTHER_THREADS) / Math.sqrt(times);
+        return random.nextDouble() < chance
+                ? Duration.ofMillis((long) Math.pow((double) LONGEST.toMillis(), random.nextDouble()))
+                : Duration.ZERO;
+    }
+
+    private SplittableRandom randomFor(String name, int times) {
+        return new SplittableRandom(new SplittableRandom(seed).nextLong() + Objects.hash(test, name, times));
     }
 }
