@@ -5,11 +5,12 @@
 choose_modules() {
   local git=(git -C "$root" -c core.quotePath=false) files file rule module long_parts='' word words command=''
   require git
+  "${git[@]}" rev-parse --git-dir >/dev/null || fail '--changed needs a Git checkout.'
   "${git[@]}" rev-parse --verify --quiet "$1^{commit}" >/dev/null ||
-    fail "--changed needs a Git checkout, and optionally one of its commits. Could not find $1."
+    fail "$1 is not a commit. Name a branch or a commit, as in --changed main."
   files=$("${git[@]}" diff --name-only --no-renames --relative "$1" -- && "${git[@]}" ls-files --others --exclude-standard)
   if [ -z "$files" ]; then
-    say "Nothing has changed since $1. To verify the last commit, use --changed HEAD~1."
+    say "Nothing has changed since $1. To compare with an earlier commit, put it directly after the option: --changed HEAD~1"
     exit 2
   fi
   while IFS= read -r file; do
@@ -29,13 +30,14 @@ choose_modules() {
     linted_modules='' tested_modules=''
   else
     $has_linters || linted_modules=''
-    printf '%s\n' "Linting: ${linted_modules:-nothing}" "Testing: $tested_modules"
+    echo "Linting: ${linted_modules:-nothing}"
+    [[ " ${options[*]}" = *' -DskipTests'* ]] || echo "Testing: $tested_modules"
   fi
   read -r -a words <<<"$(unique "$long_parts")"
   for word in ${words[@]+"${words[@]}"}; do
     [[ $word = -* ]] && command+=" $word" || command+=" --part $word"
   done
-  [ -z "$command" ] || echo "These changes also need long parts, which are not run now: ./bookpost verify$command"
+  [ -z "$command" ] || echo "Also run these long parts before you push: ./bookpost verify$command"
 }
 
 # Prints "MODULES|PARTS" from the first row that matches a file.

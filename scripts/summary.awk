@@ -13,24 +13,31 @@ function add_finding(line,    start) {
   if (!seen[line]++) findings[++finding_count] = line
 }
 
-# A report has a heading for each failed test, followed by its exception.
-function print_failures(report,    line, output, lines_left, has_place, has_failure) {
+# A report has a heading for each failed test, followed by its exception. Of a long message, such as one that quotes a page, this
+# prints the start and the end, which says what was expected.
+function print_failures(report,    line, output, message, count, i, has_place, has_failure) {
   while ((getline line < report) > 0) {
     if (line ~ /<<< (FAILURE|ERROR)!$/) {
       sub(/ -- Time elapsed.*/, "", line)
       print "\nFAILED " line
-      lines_left = 12
+      count = 0
       has_place = 0
       has_failure = 1
     } else if (line ~ /^\t(at|\.\.\.) /) {
+      if (count > 12) print "  [...]"
+      for (i = count > 12 ? count - 5 : 7; i <= count; i++) print "  " shortened(message[i])
+      count = -1
       if (!has_place && line ~ /(Test|Contracts?|Fixture)\.java/) {
         sub(/.*\(/, "", line)
         sub(/\)/, "", line)
         print "  at " line
         has_place = 1
       }
-    } else if (line ~ /^Caused by: |-Dtest\.delays=/ || (line != "" && lines_left-- > 0)) {
+    } else if (line ~ /^Caused by: |-Dtest\.delays=/) {
       print "  " shortened(line)
+    } else if (has_failure && count >= 0 && line != "") {
+      message[++count] = line
+      if (count <= 6) print "  " shortened(line)
     }
   }
   close(report)

@@ -26,6 +26,7 @@ verify() {
         since=HEAD
         [[ ${2:--} = -* ]] || { shift && since=$1; }
         ;;
+      --changed=?*) since=${1#*=} ;;
       --quick) goal="test" ;;
       --slow) options+=(-Pno-quick-tests) ;;
       -DskipLint | -DskipLint=*) has_linters=false options+=("$1") ;;
@@ -250,6 +251,8 @@ run_tests() {
   local status=0 needs_tests=0 modules_at_once=${modules_at_once:-6} # Many tests wait for a database or a timer.
   # Maven would skip the modules that depend on one with a failed test. The summary fails the run instead.
   set -- "$@" --also-make -Dmaven.test.failure.ignore -Dsurefire.failIfNoSpecifiedTests=false "${options[@]}"
+  [[ " $* " != *' -Dtest.delays'* || " $* " =~ \ -Dtest\.delays=(random|[0-9]{1,18})\  ]] ||
+    fail '-Dtest.delays needs the word random, or a seed such as 7.'
   [[ " $*" != *' -Dtest='* && " $*" != *' -Dgroups='* ]] || needs_tests=1
   run_logs+=("$2")
   echo "Building and testing. Maven's log is in $2"

@@ -241,6 +241,18 @@ class LauncherTest {
     }
 
     @Test
+    void a_long_message_is_shown_by_its_start_and_its_end() throws Exception {
+        mavenForVerify("""
+                mkdir -p db/target/surefire-reports
+                awk 'BEGIN { print "a.B.c <<< FAILURE!"; for (i = 1; i <= 90; i++) print "line " i "."; print "\\tat a.B.c(B.java:1)" }' \\
+                    >db/target/surefire-reports/a.B.txt""");
+
+        assertThat(launch(1, "test"))
+                .containsSubsequence("line 1.", "line 6.", "[...]", "line 85.", "line 90.")
+                .doesNotContain("line 7.", "line 84.");
+    }
+
+    @Test
     void a_failed_test_fails_the_run_although_maven_goes_on_with_the_other_modules() throws Exception {
         mavenForVerify(RECORD_ARGUMENTS + "; echo '[ERROR] Tests run: 2, Failures: 0, Errors: 1, Skipped: 0'");
 
@@ -299,6 +311,8 @@ class LauncherTest {
         assertThat(launch(1, "verify", "-Dtest=*Misspelled")).contains("No test matched");
         assertThat(launch(1, "verify", "-Dtest=A*,MisspelledTest#a")).contains("no test class MisspelledTest.");
         assertThat(launch(1, "verify", "--part", "load")).contains("No test matched");
+        assertThat(launch(1, "verify", "-Dtest.delays=randon")).contains("needs the word random");
+        launch(0, "verify", "-Dtest.delays=random");
         assertThat(launch(1, "verify", "--part", "lode")).contains("--part needs one of: standard");
     }
 

@@ -135,7 +135,9 @@ class VerifyChangedTest {
     @Test
     void mistakes_are_explained_before_anything_is_built() throws Exception {
         assertThat(verify(2, "--changed")).contains("Nothing has changed since HEAD");
-        assertThat(verify(1, "--changed", "mian")).contains("Could not find mian");
+        assertThat(verify(1, "--changed", "mian")).contains("mian is not a commit");
+        assertThat(verify(1, "--changed=mian")).contains("mian is not a commit");
+        assertThat(verify(0, "--changed", "--help")).startsWith("Usage:");
         assertThat(verify(1, "--changed", "--part", "load")).contains("cannot be combined");
         assertThat(verify(1, "--changed", "-pl", "domain")).contains("cannot be combined");
         assertThat(home.resolve("arguments")).doesNotExist();
