@@ -3,7 +3,7 @@
 # choose_modules COMMIT
 # Sets the caller's linted_modules and tested_modules, which stay empty if everything must run.
 choose_modules() {
-  local git=(git -C "$root" -c core.quotePath=false) files file rule module long_parts='' word words command=''
+  local git=(git -C "$root" -c core.quotePath=false) files file rule module long_parts=''
   require git
   "${git[@]}" rev-parse --git-dir >/dev/null || fail '--changed needs a Git checkout.'
   "${git[@]}" rev-parse --verify --quiet "$1^{commit}" >/dev/null ||
@@ -33,7 +33,13 @@ choose_modules() {
     echo "Linting: ${linted_modules:-nothing}"
     [[ " ${options[*]}" = *' -DskipTests'* ]] || echo "Testing: $tested_modules"
   fi
-  read -r -a words <<<"$(unique "$long_parts")"
+  print_long_parts "$long_parts"
+}
+
+# Takes the names of parts, and any options that they need.
+print_long_parts() {
+  local word words command=''
+  read -r -a words <<<"$(unique "$1")"
   for word in ${words[@]+"${words[@]}"}; do
     [[ $word = -* ]] && command+=" $word" || command+=" --part $word"
   done

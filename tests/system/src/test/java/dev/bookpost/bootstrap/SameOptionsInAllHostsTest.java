@@ -8,13 +8,13 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.tests.install.Shell;
+import dev.bookpost.tests.jdbc.H2Database;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
@@ -164,7 +164,7 @@ class SameOptionsInAllHostsTest {
         Map<String, Object> properties = new HashMap<>(Map.of("bookpost.outbox.dispatch", "false"));
         withValues.forEach(row -> properties.put("bookpost.outbox." + row.get(2), row.get(3)));
         JdbcDataSource database = new JdbcDataSource();
-        database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+        database.setURL(H2Database.inMemory());
 
         try (var context = new AnnotationConfigApplicationContext()) {
             context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("given", properties));

@@ -19,6 +19,7 @@ import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
+import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.store.StoreFixture;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +46,7 @@ class RunawayLoopTest extends StoreFixture {
 
     @Override
     protected String createDatabase() {
-        return "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+        return H2Database.inMemory();
     }
 
     @ParameterizedTest

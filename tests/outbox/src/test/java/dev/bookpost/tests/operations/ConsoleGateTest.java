@@ -14,6 +14,7 @@ import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.smtp.MockProvider;
 import dev.bookpost.tests.store.StoreFixture;
@@ -47,7 +48,7 @@ class ConsoleGateTest extends StoreFixture {
 
     @Override
     protected String createDatabase() {
-        return "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+        return H2Database.inMemory();
     }
 
     @BeforeEach

@@ -10,6 +10,7 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.internal.mime.StoredMessage;
+import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.store.StoreFixture;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
@@ -27,7 +28,7 @@ class ConsoleInboxTest extends StoreFixture {
 
     @Override
     protected String createDatabase() {
-        return "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+        return H2Database.inMemory();
     }
 
     @Override

@@ -7,11 +7,11 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.testkit.InMemoryMailOutbox;
 import dev.bookpost.testkit.RecordingGateway;
+import dev.bookpost.tests.jdbc.H2Database;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class SpringConsoleTest {
             .withPropertyValues("bookpost.outbox.dispatch=false", PREFIX + "enabled=true");
 
     private static DataSource newDatabase() {
-        return new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+        return new DriverManagerDataSource(H2Database.inMemory());
     }
 
     @ParameterizedTest

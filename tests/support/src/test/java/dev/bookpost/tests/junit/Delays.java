@@ -56,7 +56,7 @@ public final class Delays implements BeforeEachCallback, AfterEachCallback {
                     "Delay of %d ms (seed %d) on %s: %s%n",
                     delay.toMillis(), SEED, Thread.currentThread().getName(), step);
             try {
-                Thread.sleep(delay);
+                Thread.sleep(delay); // This is the delay itself. It waits for nothing.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
