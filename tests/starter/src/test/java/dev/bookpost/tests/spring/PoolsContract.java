@@ -159,11 +159,15 @@ public abstract class PoolsContract {
         }
     }
 
-    /** Closing does not wait for a periodic check that is running, which could still borrow a connection. */
+    /**
+     * Closing does not wait for a periodic check that is running, which could still borrow a connection. It does wait for the listeners,
+     * whose thread then stays idle for ten seconds.
+     */
     private void stopOutbox(ConfigurableApplicationContext context) {
         context.getBean(JdbcMailOutbox.class).close();
         Eventually.until(() -> Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> !earlierThreads.contains(thread))
+                .filter(thread ->
+                        !earlierThreads.contains(thread) && !thread.getName().equals("outbox-listeners"))
                 .noneMatch(thread -> thread.getName().matches("(outbox|housekeeping).*")));
     }
 
