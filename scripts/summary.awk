@@ -13,33 +13,40 @@ function add_finding(line,    start) {
   if (!seen[line]++) findings[++finding_count] = line
 }
 
-# A report has a heading for each failed test, followed by its exception. Of a long message, such as one that quotes a page, this
-# prints the start and the end, which says what was expected.
-function print_failures(report,    line, output, message, count, i, has_place, has_failure) {
+# Prints the collected lines of an exception's message. Of a long one, such as one that quotes a page, it prints the first and last six.
+function print_message(    i) {
+  for (i = 1; i <= message_lines; i++) {
+    if (i <= 6 || i > message_lines - 6) print "  " shortened(message[i])
+    else if (i == 7) print "  [...]"
+  }
+  message_lines = 0
+}
+
+function end_failure() {
+  print_message()
+  if (place_in_test != "") print "  at " place_in_test
+  place_in_test = ""
+}
+
+# A report has a heading for each failed test, followed by its exception and that exception's causes.
+function print_failures(report,    line, output, has_failure) {
   while ((getline line < report) > 0) {
     if (line ~ /<<< (FAILURE|ERROR)!$/) {
+      end_failure()
       sub(/ -- Time elapsed.*/, "", line)
       print "\nFAILED " line
-      count = 0
-      has_place = 0
       has_failure = 1
-    } else if (line ~ /^\t(at|\.\.\.) /) {
-      if (count > 12) print "  [...]"
-      for (i = count > 12 ? count - 5 : 7; i <= count; i++) print "  " shortened(message[i])
-      count = -1
-      if (!has_place && line ~ /(Test|Contracts?|Fixture)\.java/) {
-        sub(/.*\(/, "", line)
-        sub(/\)/, "", line)
-        print "  at " line
-        has_place = 1
+    } else if (line ~ /^\t+(at|\.\.\.) /) {
+      if (place_in_test == "" && line ~ /(Test|Contracts?|Fixture)\.java/) {
+        place_in_test = line
+        gsub(/.*\(|\)/, "", place_in_test)
       }
-    } else if (line ~ /^Caused by: |-Dtest\.delays=/) {
-      print "  " shortened(line)
-    } else if (has_failure && count >= 0 && line != "") {
-      message[++count] = line
-      if (count <= 6) print "  " shortened(line)
+    } else if (has_failure && line != "") {
+      if (line ~ /^\t*(Caused by|Suppressed): /) print_message()
+      message[++message_lines] = line
     }
   }
+  end_failure()
   close(report)
   if (has_failure) {
     status = 1

@@ -253,6 +253,19 @@ class LauncherTest {
     }
 
     @Test
+    void a_message_that_quotes_a_stack_trace_is_shown_to_its_end_and_so_is_its_cause() throws Exception {
+        mavenForVerify("""
+                mkdir -p db/target/surefire-reports
+                printf '%b\\n' 'a.B.c <<< FAILURE!' 'Expecting:' '\\tat a.Main.main(Main.java:1)' 'to contain: Started' \\
+                    '\\tat a.BTest.c(BTest.java:7)' '\\tSuppressed: add -Dtest.delays=7' '\\t\\tat a.D.e(D.java:2)' \\
+                    'Caused by: a.Error:' 'but was: 2' >db/target/surefire-reports/a.B.txt""");
+
+        assertThat(launch(1, "test"))
+                .containsSubsequence("to contain: Started", "-Dtest.delays=7", "but was: 2", "at BTest.java:7")
+                .doesNotContain("Main.java", "D.java");
+    }
+
+    @Test
     void a_failed_test_fails_the_run_although_maven_goes_on_with_the_other_modules() throws Exception {
         mavenForVerify(RECORD_ARGUMENTS + "; echo '[ERROR] Tests run: 2, Failures: 0, Errors: 1, Skipped: 0'");
 
