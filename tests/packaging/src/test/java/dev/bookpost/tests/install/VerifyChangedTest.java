@@ -121,6 +121,13 @@ class VerifyChangedTest {
     }
 
     @Test
+    void a_changed_contract_needs_the_part_that_runs_it_on_mysql() throws Exception {
+        change("tests/stores/src/test/ClaimContract.java");
+
+        assertThat(verify(0, "--changed")).contains("./bookpost verify --part mysql\n");
+    }
+
+    @Test
     void a_quick_run_leaves_out_the_examples_and_the_launcher_selects_only_its_own_tests() throws Exception {
         shell("mkdir -p db/src/test && echo 'package dev.bookpost;' >db/src/test/A.java && " + COMMIT);
         shell("echo >>bookpost");
