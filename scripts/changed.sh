@@ -18,7 +18,7 @@ choose_modules() {
     [[ " ${rule%|*} " != *' all '* || " $tested_modules " = *' all '* ]] || echo "Everything is verified, because of $file"
     linted_modules+=" $module" tested_modules+=" $module tests/docs ${rule%|*}" long_parts+=" ${rule#*|} $(parts_in "$file")"
   done <<<"$files"
-  files=$(grep '[./]' <<<"$files" || true) # The launcher's name is in every source file.
+  files=$(grep '[./]' <<<"$files" || true) # Skips a bare name such as bookpost, which every source file contains.
   for file in $([ -z "$files" ] || find_sources -path '*/src/test/*.java' -exec grep -lF -e "$files" {} + || true); do
     tested_modules+=" $(module_of "$file")"
   done

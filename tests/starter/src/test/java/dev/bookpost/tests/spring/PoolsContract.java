@@ -160,8 +160,8 @@ public abstract class PoolsContract {
     }
 
     /**
-     * Closing does not wait for a periodic check that is running, which could still borrow a connection. It does wait for the listeners,
-     * whose thread then stays idle for ten seconds.
+     * Closes the outbox, and waits for its threads to end, because a periodic check could still borrow a connection. The listeners have
+     * finished by then, and their thread only stays idle for ten seconds.
      */
     private void stopOutbox(ConfigurableApplicationContext context) {
         context.getBean(JdbcMailOutbox.class).close();

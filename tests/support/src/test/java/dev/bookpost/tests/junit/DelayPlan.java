@@ -8,14 +8,14 @@ import java.util.SplittableRandom;
 
 /**
  * Chooses the delays of one test. A delay depends on the seed, the test, the step and how often that step has been taken. So the same
- * seed delays the same claim again, even if the test runs alone or its threads take turns differently.
+ * seed usually delays the same claim again, even if the test runs alone. Threads that take turns differently can change that.
  */
 final class DelayPlan {
 
     static final Duration LONGEST = Duration.ofMillis(400);
     static final Duration MOST_IN_ALL = Duration.ofSeconds(2);
 
-    /** The test's own thread takes most steps, but it rarely matters when. The usual race is with a dispatcher that is late. */
+    /** Delaying the test's own thread rarely exposes a race. The usual race is with a dispatcher that is late. */
     private static final double CHANCE_ON_TEST_THREAD = 0.01;
 
     private static final double CHANCE_ON_OTHER_THREADS = 0.03;
@@ -44,7 +44,7 @@ final class DelayPlan {
         return delay;
     }
 
-    /** In some tests, all threads with one name are slow at first. For example, the dispatcher claims late. */
+    /** Counts this thread's step. In some tests, the first two steps of the threads with one name are slow. For example, the dispatcher claims late. */
     private boolean startsLate() {
         String thread = Thread.currentThread().getName().replaceAll("\\d", "");
         return timesTaken.merge(thread, 1, Integer::sum) <= LATE_STEPS

@@ -66,13 +66,12 @@ record DelayingDriver(Driver driver, Consumer<String> onStep) implements Driver 
                     ? wrap(method.getReturnType(), result, sql)
                     : result;
         };
+        // PostgreSQL's XA data source casts a connection to the driver's own interface.
         Class<?>[] types = Stream.concat(
                         Stream.of(type), Stream.of(target.getClass().getInterfaces()))
                 .filter(each -> Modifier.isPublic(each.getModifiers()))
                 .distinct()
-                .toArray(
-                        Class<?>[]
-                                ::new); // PostgreSQL's XA data source casts a connection to the driver's own interface.
+                .toArray(Class<?>[]::new);
         return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), types, handler));
     }
 
