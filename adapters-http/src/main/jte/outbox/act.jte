@@ -1,4 +1,4 @@
-@import dev.bookpost.domain.outbox.MailDesk.Change
+@import dev.bookpost.domain.outbox.OperatorRepository.Change
 @import dev.bookpost.http.outbox.internal.visit.Words
 @param Words words
 @param Change act

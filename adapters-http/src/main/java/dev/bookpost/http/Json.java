@@ -22,7 +22,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.MailDesk.Relay;
+import dev.bookpost.domain.outbox.Relay;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;

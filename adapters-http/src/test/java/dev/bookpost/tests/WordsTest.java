@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
@@ -53,9 +53,9 @@ class WordsTest {
         Stream<String> keys = Stream.of(
                         keys("refusal.%s", Refusal.Code.values()), keys("reason.%s", Reason.values()),
                         keys("flow.%s", MailFlow.values()), keys("relay.%s", RelayCheck.Finding.values()),
-                        keys("act.%s", MailDesk.Act.Kind.values()), keys("objection.%s", MailDesk.Objection.values()),
-                        keys("objection.%s.one", MailDesk.Objection.values()),
-                        keys("objection.%s.many", MailDesk.Objection.values()), keys("inbox.%s", Fault.values()),
+                        keys("act.%s", OperatorRepository.Act.Kind.values()), keys("objection.%s", OperatorRepository.Objection.values()),
+                        keys("objection.%s.one", OperatorRepository.Objection.values()),
+                        keys("objection.%s.many", OperatorRepository.Objection.values()), keys("inbox.%s", Fault.values()),
                         keys("resend.refusal.%s", ResendRefusal.values()))
                 .flatMap(some -> some);
         assertThat(keys.filter(key -> !new Texts(Locale.ENGLISH).has(key))).isEmpty();

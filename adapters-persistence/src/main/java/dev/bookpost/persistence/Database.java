@@ -11,15 +11,11 @@ import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.PayloadCipher;
-import dev.bookpost.persistence.booking.JooqBookingRepository;
-import dev.bookpost.persistence.booking.JooqResourceRepository;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
-import dev.bookpost.persistence.member.JooqMemberRepository;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.persistence.outbox.ClaimCursor;
 import dev.bookpost.persistence.outbox.JooqAlertRepository;
 import dev.bookpost.persistence.outbox.JooqBounceRepository;
-import dev.bookpost.persistence.outbox.JooqMailDesk;
 import dev.bookpost.persistence.outbox.JooqOutbox;
 import dev.bookpost.persistence.outbox.JooqOutboxRepository;
 import java.util.Map;
@@ -64,9 +60,7 @@ public record Database(DataSource dataSource, String schema) {
                 AtomicBoolean newMail = new AtomicBoolean();
                 R result;
                 try {
-                    result = inTransaction(db -> work.apply(new Transaction(
-                            new JooqMemberRepository(db), new JooqResourceRepository(db),
-                            new JooqBookingRepository(db), new JooqOutbox(db, newMail, cipher), new JooqMailDesk(db))));
+                    result = inTransaction(db -> work.apply(new JooqTransaction(db, new JooqOutbox(db, newMail, cipher))));
                 } catch (InvalidCursorException e) {
                     throw new Refusal(Map.of("cursor", "fault.cursor"));
                 } catch (DataException e) {

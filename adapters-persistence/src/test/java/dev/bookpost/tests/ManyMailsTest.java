@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.domain.Page;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
-import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.persistence.outbox.JooqMailDesk;
+import dev.bookpost.persistence.outbox.JooqOperatorRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -52,7 +52,7 @@ class ManyMailsTest {
             db.execute("vacuum analyze");
 
             List<String> statements = new ArrayList<>();
-            MailDesk desk = new JooqMailDesk(DSL.using(db.configuration().derive(ExecuteListener.onRenderEnd(
+            OperatorRepository desk = new JooqOperatorRepository(DSL.using(db.configuration().derive(ExecuteListener.onRenderEnd(
                     statement -> statements.add(DSL.using(SQLDialect.POSTGRES).renderInlined(statement.query()))))));
             looks().forEach((name, look) -> {
                 look.accept(desk); // connections and code are warm then
@@ -74,23 +74,23 @@ class ManyMailsTest {
         });
     }
 
-    private static Map<String, Consumer<MailDesk>> looks() {
+    private static Map<String, Consumer<OperatorRepository>> looks() {
         Instant yesterday = Instant.now().minus(1, ChronoUnit.DAYS);
         Set<MailState> dead = Set.of(MailState.DEAD);
         Filter any = new Filter(null, null, null, null);
         Filter to = new Filter(null, List.of("77"), null, yesterday);
         Filter never = new Filter("booking-reminder", null, null, null);
-        Map<String, Consumer<MailDesk>> looks = new LinkedHashMap<>();
+        Map<String, Consumer<OperatorRepository>> looks = new LinkedHashMap<>();
         looks.put("overview", desk -> desk.overview(yesterday));
-        looks.put("statistics", MailDesk::stats);
+        looks.put("statistics", OperatorRepository::stats);
         looks.put("newest", desk -> desk.list(null, any, PAGE));
         looks.put("dead", desk -> desk.list(dead, any, PAGE));
         looks.put("by recipient", desk -> desk.list(null, to, PAGE));
         looks.put("none", desk -> desk.list(dead, never, PAGE));
-        looks.put("number of all", desk -> desk.count(null, any, MailDesk.MOST_COUNTED));
-        looks.put("number of none", desk -> desk.count(dead, never, MailDesk.MOST_COUNTED));
+        looks.put("number of all", desk -> desk.count(null, any, OperatorRepository.MOST_COUNTED));
+        looks.put("number of none", desk -> desk.count(dead, never, OperatorRepository.MOST_COUNTED));
         looks.put("what sending again would do", desk -> desk.findDead(
-                new DeadFilter(any, null, Reason.REFUSED, null), 0, MailDesk.MOST_COUNTED));
+                new DeadFilter(any, null, Reason.REFUSED, null), 0, OperatorRepository.MOST_COUNTED));
         return looks;
     }
 

@@ -1,10 +1,10 @@
 package dev.bookpost.bootstrap;
 
 import dev.bookpost.bootstrap.legacy.LegacyValues;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
-import dev.bookpost.domain.outbox.MailDesk.DeadMail;
-import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
+import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.Reason;
 import java.time.Instant;
 import java.util.List;
@@ -72,7 +72,7 @@ final class EmailSelection {
         return new ParameterException(Objects.requireNonNull(command).commandLine(), message);
     }
 
-    DeadFilter filter(MailDesk desk) {
+    DeadFilter filter(OperatorRepository desk) {
         // Emails that die while the operator is being asked were not counted, so they must be left alone.
         Instant now = desk.now();
         Instant before = deadBefore != null && deadBefore.isBefore(now) ? deadBefore : now;

@@ -16,12 +16,12 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
-import dev.bookpost.domain.outbox.MailDesk.Filter;
-import dev.bookpost.domain.outbox.MailDesk.Stats;
-import dev.bookpost.domain.outbox.MailDesk.Suppression;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorRepository.Filter;
+import dev.bookpost.domain.outbox.Stats;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.api.EmailJson;
@@ -126,7 +126,7 @@ final class OutboxCommands {
             System.out.print(text);
             return;
         }
-        TrackedMail mail = call(mails -> mails.transactions().call(tx -> tx.mailDesk().find(id)))
+        TrackedMail mail = call(mails -> mails.transactions().call(tx -> tx.emails().find(id)))
                 .orElseThrow(Refusal::notFound);
         Deliveries.Entry entry = call(mails -> mails.deliveries().of(List.of(mail))).getFirst();
         if (json) {
@@ -247,7 +247,7 @@ final class OutboxCommands {
     /** @return null if a single email was selected by its ID */
     private DeadFilter filter(EmailSelection chosen) throws IOException {
         chosen.validate();
-        return chosen.id != null ? null : call(mails -> mails.transactions().call(tx -> chosen.filter(tx.mailDesk())));
+        return chosen.id != null ? null : call(mails -> mails.transactions().call(tx -> chosen.filter(tx.emails())));
     }
 
     private <T> T call(Function<Mails, T> work) throws IOException {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.jdbc.Sql;
@@ -23,13 +23,11 @@ class EmailSelectionTest {
         try (HikariDataSource pool = TestDatabase.pool(sql.url())) {
             Transactions transactions = new Database(pool).transactions(() -> {});
             sql.execute(addDeadEmail);
-            DeadFilter confirmed = transactions.call(tx -> new EmailSelection().filter(tx.mailDesk()));
+            DeadFilter confirmed = transactions.call(tx -> new EmailSelection().filter(tx.emails()));
 
             sql.execute(addDeadEmail);
 
-            assertThat(transactions
-                            .call(tx -> tx.mailDesk().countDead(confirmed))
-                            .total())
+            assertThat(transactions.call(tx -> tx.emails().countDead(confirmed)).total())
                     .isOne();
         }
     }

@@ -18,7 +18,7 @@ class LimitedTransactionsTest {
     private static final Transactions DIRECT = new Transactions() {
         @Override
         public <R> R call(Function<Transaction, R> work) {
-            return work.apply(new Transaction(null, null, null, null, null));
+            return work.apply(null);
         }
     };
 

@@ -7,9 +7,9 @@ import dev.bookpost.application.desk.Mails;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailPreview.Part;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -47,8 +47,8 @@ public record OutboxApi(UseCases useCases) {
             return body;
         }
 
-        public MailDesk.DeadFilter filter() {
-            return new MailDesk.DeadFilter(new MailDesk.Filter(kind, null, null, null), null, reasonCode, deadBefore);
+        public OperatorRepository.DeadFilter filter() {
+            return new OperatorRepository.DeadFilter(new OperatorRepository.Filter(kind, null, null, null), null, reasonCode, deadBefore);
         }
     }
 
@@ -78,7 +78,7 @@ public record OutboxApi(UseCases useCases) {
     private void list(Context ctx) {
         Request request = new Request(ctx);
         Set<MailState> states = request.query("state", state -> Set.of(MailState.valueOf(state)));
-        MailDesk.Filter filter = new MailDesk.Filter(
+        OperatorRepository.Filter filter = new OperatorRepository.Filter(
                 ctx.queryParam("kind"),
                 request.query("recipient", typed -> List.of(EmailAddress.parseAnyHost(typed).orElseThrow().value())),
                 reference(request), request.query("since", Typed::instant));

@@ -8,7 +8,7 @@ import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.Limits;
@@ -36,7 +36,7 @@ public record LegacyRoutes(UseCases useCases) implements HttpExtension {
 
     record TakenUnit(int unit, @JsonUnwrapped Slot slot) {}
 
-    record SuppressionJson(@JsonUnwrapped MailDesk.Suppression suppression, Instant since) {}
+    record SuppressionJson(@JsonUnwrapped Suppression suppression, Instant since) {}
 
     @Override
     public void addTo(JavalinConfig config, Limits limits) {

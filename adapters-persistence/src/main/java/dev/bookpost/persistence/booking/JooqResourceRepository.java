@@ -21,14 +21,12 @@ import dev.bookpost.domain.booking.Studio.Brand;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.generated.tables.records.ResourceRecord;
 import dev.bookpost.persistence.generated.tables.records.StudioLogoRecord;
 import dev.bookpost.persistence.generated.tables.records.StudioRecord;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
-import dev.bookpost.persistence.studio.FeatureRepositories;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Collection;
@@ -47,7 +45,7 @@ import org.jooq.Record;
 import org.jooq.ResultQuery;
 import org.jooq.SelectConditionStep;
 
-public record JooqResourceRepository(DSLContext db) implements ResourceRepository, StudioRepositories.Provider {
+public record JooqResourceRepository(DSLContext db) implements ResourceRepository {
 
     private static final TypeReference<Map<String, String>> TEXTS = new TypeReference<>() {};
     private static final TypeReference<List<Closure>> CLOSURES = new TypeReference<>() {};
@@ -140,16 +138,6 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
         }
         Map<UUID, Resource> found = rows.toList().stream().collect(Collectors.toMap(Resource::id, resource -> resource));
         return id -> Optional.ofNullable(found.get(id)).orElseThrow(Refusal::notFound);
-    }
-
-    @Override
-    public StudioRepositories studioRepositories() {
-        return FeatureRepositories.on(db);
-    }
-
-    @Override
-    public <T> T featureRepository(Class<T> port) {
-        return FeatureRepositories.open(port, db);
     }
 
     private static Resource one(ResultQuery<Record> resource) {

@@ -15,7 +15,7 @@ import static org.jooq.impl.DSL.when;
 
 import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.DispatcherReport;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
 import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
@@ -124,14 +124,14 @@ final class DispatcherReports {
         };
     }
 
-    static Field<MailDesk.Relay> worstState() {
+    static Field<Relay> worstState() {
         return multiset(select(
                                 STATE.convertFrom(RelayState::valueOf),
                                 OUTBOX_DISPATCHER.RELAY_SINCE,
                                 OUTBOX_DISPATCHER.LAST_ERROR)
                         .from(OUTBOX_DISPATCHER)
                         .where(IS_RUNNING))
-                .convertFrom(dispatchers -> StoreConventions.worstOf(dispatchers.map(mapping(MailDesk.Relay::new))));
+                .convertFrom(dispatchers -> StoreConventions.worstOf(dispatchers.map(mapping(Relay::new))));
     }
 
     static List<Heartbeat> heartbeats(DSLContext db) {

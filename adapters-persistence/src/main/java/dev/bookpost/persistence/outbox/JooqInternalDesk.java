@@ -4,7 +4,7 @@ import static dev.bookpost.persistence.generated.Tables.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.generated.Tables.OUTBOX_ACT;
 import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
 
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
 import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 
-/** The queries of {@link JooqMailDesk} that are not API. */
+/** The queries of {@link JooqOperatorRepository} that are not API. */
 @NullMarked
 record JooqInternalDesk(DSLContext db) implements InternalDesk {
 
@@ -27,7 +27,7 @@ record JooqInternalDesk(DSLContext db) implements InternalDesk {
                 .where(
                         EMAIL_OUTBOX.LEASE.isNotNull(),
                         EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(JooqOutboxRepository.currentInstant()))
-                .limit(MailDesk.MOST_COUNTED)
+                .limit(OperatorRepository.MOST_COUNTED)
                 .fetch(EMAIL_OUTBOX.ID);
     }
 

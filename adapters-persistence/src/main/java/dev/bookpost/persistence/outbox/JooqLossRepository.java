@@ -74,7 +74,7 @@ final class JooqLossRepository extends SqlLossRepository {
 
     @Override
     protected Condition matches(EmailQuery query) {
-        return JooqMailDesk.matches(query);
+        return JooqOperatorRepository.matches(query);
     }
 
     @Override

@@ -11,8 +11,8 @@ import static org.jooq.impl.DSL.currentInstant;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.DelayRule;
@@ -62,7 +62,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
                 .from(EMAIL_OUTBOX)
                 .where(DSL.condition(EMAIL_OUTBOX.DEAD), EMAIL_OUTBOX.NEXT_ATTEMPT_AT.gt(time))
                 .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.desc())
-                .limit(MailDesk.MOST_COUNTED)
+                .limit(OperatorRepository.MOST_COUNTED)
                 .collect(StoreConventions.deathsNotSetAside());
     }
 
@@ -81,7 +81,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
                 .from(EMAIL_OUTBOX)
                 .where(JooqWaits.HAS_EXPIRED, EMAIL_OUTBOX.EXPIRES_AT.gt(time))
                 .orderBy(EMAIL_OUTBOX.EXPIRES_AT)
-                .limit(MailDesk.MOST_COUNTED);
+                .limit(OperatorRepository.MOST_COUNTED);
     }
 
     @Override
@@ -92,11 +92,11 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
     }
 
     @Override
-    public int countResentOrDiscardedAfter(Instant time, MailDesk.Act.Kind kind) {
+    public int countResentOrDiscardedAfter(Instant time, OperatorRepository.Act.Kind kind) {
         return db.select(OUTBOX_ACT.MAILS)
                 .from(OUTBOX_ACT)
                 .where(OUTBOX_ACT.AT.gt(time), OUTBOX_ACT.KIND.eq(kind.name()))
-                .limit(MailDesk.MOST_COUNTED)
+                .limit(OperatorRepository.MOST_COUNTED)
                 .collect(Collectors.summingInt(Record1::value1));
     }
 
@@ -124,7 +124,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
         return db.select(column)
                 .from(latest)
                 .where(which)
-                .limit(MailDesk.MOST_COUNTED)
+                .limit(OperatorRepository.MOST_COUNTED)
                 .fetch(column);
     }
 
@@ -165,7 +165,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
 
     @Override
     public UndeliveredList undeliveredAfter(Instant time) {
-        return new JooqLossRepository(db).openAfter(time, MailDesk.MOST_COUNTED);
+        return new JooqLossRepository(db).openAfter(time, OperatorRepository.MOST_COUNTED);
     }
 
     @Override
@@ -240,7 +240,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
                 .where(EMAIL_OUTBOX.WAIT_PARTY.isNotNull(), JooqWaits.HAS_CURRENT_MARK)
                 .andNot(EMAIL_OUTBOX.DEAD)
                 .orderBy(EMAIL_OUTBOX.WAIT_PARTY.desc())
-                .limit(MailDesk.MOST_COUNTED)
+                .limit(OperatorRepository.MOST_COUNTED)
                 .fetch(Records.mapping(FailureStart::new));
     }
 

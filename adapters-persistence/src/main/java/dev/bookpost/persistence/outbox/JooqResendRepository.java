@@ -11,8 +11,8 @@ import static dev.bookpost.persistence.generated.Tables.EMAIL_SUPPRESSION;
 import static dev.bookpost.persistence.generated.Tables.OUTBOX_ACT;
 import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
@@ -219,7 +219,8 @@ final class JooqResendRepository extends SqlResendRepository {
     }
 
     @Override
-    protected void addToLog(UUID entry, String operator, MailDesk.Act.Kind kind, String exactKind, int emails) {
+    protected void addToLog(
+            UUID entry, String operator, OperatorRepository.Act.Kind kind, String exactKind, int emails) {
         db.insertInto(OUTBOX_ACT)
                 .set(new OutboxActRecord(entry, null, operator, kind.name(), emails, exactKind))
                 .onConflict(OUTBOX_ACT.ID)

@@ -4,8 +4,8 @@ import static dev.bookpost.persistence.generated.tables.Email.EMAIL;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.generated.tables.OutboxControl.OUTBOX_CONTROL;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
 import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.persistence.outbox.internal.Savepoints;
@@ -69,7 +69,7 @@ final class JooqRestoreRepository extends SqlRestoreRepository {
                         DSL.condition(EMAIL_OUTBOX.DEAD).not())
                 .and(DSL.least(EMAIL_OUTBOX.DUE_AT, EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
                         .le(JooqResendRepository.RESTORED_AT)) // a requeue makes an email due anew
-                .limit(MailDesk.MOST_COUNTED));
+                .limit(OperatorRepository.MOST_COUNTED));
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
-record JooqFeedRepository(DSLContext db) implements FeedRepository {
+public record JooqFeedRepository(DSLContext db) implements FeedRepository {
     @Override
     public void put(Feed feed, String token) {
         var row = new CalendarFeedRecord(

@@ -37,7 +37,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 @NullMarked
-record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
+public record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
 
     private static final Field<Integer> POSITION = position();
     private static final Field<Instant> FROM = DSL.param("from", Instant.class);

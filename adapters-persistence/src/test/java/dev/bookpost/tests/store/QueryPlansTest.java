@@ -14,7 +14,7 @@ import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.persistence.Database;
-import dev.bookpost.persistence.outbox.JooqMailDesk;
+import dev.bookpost.persistence.outbox.JooqOperatorRepository;
 import dev.bookpost.persistence.outbox.JooqOutboxRepository;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.tests.TestDatabase;
@@ -171,14 +171,14 @@ class QueryPlansTest {
         Transactions service = new Database(pool).transactions(() -> {});
         database.execute("vacuum analyze");
         for (int poll = 0; poll < 15; poll++) {
-            service.run(tx -> tx.mailDesk().stats());
+            service.run(tx -> tx.emails().stats());
         }
         database.execute(ADD_EMAILS);
 
         service.run(tx -> {
-            DSLContext db = ((JooqMailDesk) tx.mailDesk()).db();
+            DSLContext db = ((JooqOperatorRepository) tx.emails()).db();
             long before = rowsReadSoFar(db);
-            assertThat(tx.mailDesk().stats().due()).isEqualTo(2_000);
+            assertThat(tx.emails().stats().due()).isEqualTo(2_000);
             assertThat(rowsReadSoFar(db) - before).isBetween(2_000L, 29_999L);
         });
     }
@@ -191,7 +191,7 @@ class QueryPlansTest {
         Slot twoHours = Slot.of(Instant.parse("2040-02-01T00:00:00Z"), Duration.ofHours(2));
 
         new Database(pool).transactions(() -> {}).run(tx -> {
-            DSLContext db = ((JooqMailDesk) tx.mailDesk()).db();
+            DSLContext db = ((JooqOperatorRepository) tx.emails()).db();
             Resource resource = tx.resources().get(room);
             for (int request = 0; request < 15; request++) {
                 long before = rowsReadSoFar(db);
@@ -232,7 +232,7 @@ class QueryPlansTest {
                 null, room, null, Instant.parse("2040-04-24T00:00:00Z"), Instant.parse("2040-05-01T00:00:00Z"));
 
         new Database(pool).transactions(() -> {}).run(tx -> {
-            DSLContext db = ((JooqMailDesk) tx.mailDesk()).db();
+            DSLContext db = ((JooqOperatorRepository) tx.emails()).db();
             for (int request = 0; request < 15; request++) {
                 long before = rowsReadSoFar(db);
                 assertThat(tx.bookings().withMembers(week)).hasSize(168);

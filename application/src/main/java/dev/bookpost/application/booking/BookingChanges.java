@@ -21,7 +21,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
 import java.time.Instant;
@@ -160,9 +159,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             new PassExtension(locks.tx(), locks.lifecycle().now()).keepUsable(before, policy.resource());
         }
         if (before.state().status() == Status.CONFIRMED && moved.state().status() == Status.PENDING) {
-            InternalRepositories.of(locks.tx())
-                    .terms()
-                    .recordReleased(before.id(), before.slot().start());
+            locks.tx().terms().recordReleased(before.id(), before.slot().start());
         }
         facts.unmark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
         facts.unmark(before.id(), BookingTerms.Mark.RETAKEN);

@@ -18,9 +18,7 @@ import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
@@ -226,8 +224,7 @@ public final class BookingLifecycle {
                 .toList();
         reassigned.forEach(booking -> bookings.save(booking.onUnit(TEMPORARY_UNIT_OFFSET + booking.unit())));
         reassigned.forEach(bookings::save);
-        reassigned.forEach(
-                booking -> StudioRepositories.of(locks.tx()).addEvent(StudioEvent.bookingUpdated(booking, now())));
+        reassigned.forEach(booking -> locks.tx().events().add(StudioEvent.bookingUpdated(booking, now())));
         return OptionalInt.of(assignment.unit());
     }
 
@@ -246,8 +243,9 @@ public final class BookingLifecycle {
             case BookingEvent.StatusChanged changed -> bookings.save(changed.booking());
             case BookingEvent.Erased erased -> bookings.save(erased.booking());
         }
-        StudioRepositories.of(locks.tx())
-                .addEvent(
+        locks.tx()
+                .events()
+                .add(
                         event instanceof BookingEvent.Created
                                 ? StudioEvent.bookingCreated(booking, now())
                                 : StudioEvent.bookingUpdated(booking, now()));
@@ -268,7 +266,7 @@ public final class BookingLifecycle {
         locks.requireLocksFor(booking);
         Booking changed = booking.withDetails(details);
         locks.tx().bookings().save(changed);
-        StudioRepositories.of(locks.tx()).addEvent(StudioEvent.bookingUpdated(changed, now()));
+        locks.tx().events().add(StudioEvent.bookingUpdated(changed, now()));
         return changed;
     }
     /**
@@ -372,6 +370,6 @@ public final class BookingLifecycle {
             apply(locks, new BookingEvent.Erased(booking.with(cancelled)));
         }
         locks.tx().bookings().eraseNotes(member);
-        InternalRepositories.of(locks.tx()).events().addForBookingsOf(member.id(), now);
+        locks.tx().events().addForBookingsOf(member.id(), now);
     }
 }

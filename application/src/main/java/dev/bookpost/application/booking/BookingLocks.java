@@ -14,7 +14,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.util.HashMap;
@@ -103,11 +102,9 @@ public final class BookingLocks {
     @Internal
     public List<WaitlistEntry> coveredEntries() {
         if (coversAllEntries) {
-            return StudioRepositories.of(tx).waitlists().ofResources(resourceIds());
+            return tx.waitlists().ofResources(resourceIds());
         }
-        return entryIds.isEmpty()
-                ? List.of()
-                : StudioRepositories.of(tx).waitlists().findAll(entryIds);
+        return entryIds.isEmpty() ? List.of() : tx.waitlists().findAll(entryIds);
     }
 
     @Internal
@@ -165,7 +162,7 @@ public final class BookingLocks {
         if (!resource(resource.id()).requirements().isShared()) {
             lockIfShared(tx, resource);
         }
-        StudioRepositories.of(tx).addEvent(StudioEvent.resourceUpdated(resource.id(), lifecycle.now()));
+        tx.events().add(StudioEvent.resourceUpdated(resource.id(), lifecycle.now()));
         resources.put(resource.id(), resource);
     }
 

@@ -17,7 +17,6 @@ import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import java.time.Clock;
 import java.util.List;
@@ -88,7 +87,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
     public void beforeClosing(UUID resourceId, Slot period, BookingLocks locks) {
         Transaction tx = locks.tx();
         Resource resource = locks.resource(resourceId);
-        InternalRepositories.of(tx).schedules().successors(resourceId).stream()
+        tx.schedules().successors(resourceId).stream()
                 .filter(next ->
                         !next.cancelled() && resource.sessionAt(next.newStart()).overlaps(period))
                 .map(ScheduleRepository.Successor::oldStart)

@@ -9,7 +9,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
     static void catchUp(Transactions transactions, BookingLifecycle lifecycle) {
         Instant now = lifecycle.now();
         Instant since = transactions
-                .call(tx -> InternalRepositories.of(tx).terms().lastClosureCheck())
+                .call(tx -> tx.terms().lastClosureCheck())
                 .filter(now::isAfter)
                 .orElse(now);
         Slot reach = new Slot(since.minus(TimeRules.LONGEST), now.plus(TimeRules.LONGEST));
@@ -43,8 +42,8 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
                 transactions.run(tx -> refunds.during(tx, Map.of(resource, new Slot(since, now.plusSeconds(1)))));
             }
         }
-        transactions.run(tx -> InternalRepositories.of(tx).terms().recordClosureCheck(now));
-        transactions.run(tx -> InternalRepositories.of(tx).schedules().expireSuccessors(now));
+        transactions.run(tx -> tx.terms().recordClosureCheck(now));
+        transactions.run(tx -> tx.schedules().expireSuccessors(now));
     }
 
     /** Looks at a period of each resource. They are locked in one step, because that must happen in order of id. */

@@ -16,7 +16,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -114,7 +113,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
         if (passId == null) {
             return;
         }
-        if (StudioRepositories.of(locks.tx()).passes().of(member.id()).stream()
+        if (locks.tx().passes().of(member.id()).stream()
                 .noneMatch(pass -> pass.id().equals(passId))) {
             throw new Refusal(Code.PASS_REQUIRED);
         }
@@ -139,9 +138,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
             BookingLifecycle lifecycle, Transaction tx, Member member, Resource resource, Slot slot) {
         if (lifecycle.objectionTo(tx, member.id(), resource, slot).equals(Optional.of(Code.PASS_REQUIRED))) {
             // Unrestricted, so that it is still usable if the booking is moved or the studio cancels it.
-            StudioRepositories.of(tx)
-                    .passes()
-                    .add(new Pass(UUID.randomUUID(), member.id(), 1, 1, null, null, List.of(), false));
+            tx.passes().add(new Pass(UUID.randomUUID(), member.id(), 1, 1, null, null, List.of(), false));
         }
     }
 

@@ -24,9 +24,7 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.Created;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
@@ -251,7 +249,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     private void saveNew(Transaction tx, Resource resource) {
         tx.resources().save(resource);
         BookingLocks.lockIfShared(tx, resource);
-        StudioRepositories.of(tx).addEvent(StudioEvent.resourceUpdated(resource.id(), clock.instant()));
+        tx.events().add(StudioEvent.resourceUpdated(resource.id(), clock.instant()));
     }
 
     /** @param change is given the present state, which nobody else changes meanwhile */
@@ -272,10 +270,10 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             Resource changed = sessions.carry();
             locks.save(changed);
             if (changed.freeCancelHours() > present.freeCancelHours()) {
-                InternalRepositories.of(tx).terms().keepDeadline(id, present.freeCancelHours(), clock.instant());
+                tx.terms().keepDeadline(id, present.freeCancelHours(), clock.instant());
             }
             if (changed.archived() && !present.archived()) {
-                InternalRepositories.of(tx).terms().recordArchived(id, clock.instant());
+                tx.terms().recordArchived(id, clock.instant());
             }
             closuresChanged(tx, List.of(changed), present.ownRules().closures(), changed.ownRules().closures());
             if (sessions.mayDiffer()) {

@@ -5,7 +5,6 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.events.internal.StudioEvent;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,7 +18,7 @@ record StudioAddress(BookingLifecycle lifecycle) {
             locks.lockResources(tx.resources().all().stream().map(Resource::id));
         }
         tx.resources().save(after);
-        StudioRepositories.of(tx).addEvent(StudioEvent.studioUpdated(lifecycle.now()));
+        tx.events().add(StudioEvent.studioUpdated(lifecycle.now()));
         for (UUID id : locks.resourceIds()) {
             ChangedDetails.record(tx, locks.resource(id), tx.resources().get(id), lifecycle.now());
         }

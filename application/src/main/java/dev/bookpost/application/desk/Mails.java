@@ -17,16 +17,18 @@ import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.Act;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
-import dev.bookpost.domain.outbox.MailDesk.DeadMail;
-import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.Act;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
+import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.Stats;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -92,7 +94,7 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
 
     /**
      * @param names of the members among the recipients, by address
-     * @param counts end at {@link MailDesk#MOST_COUNTED}
+     * @param counts end at {@link OperatorRepository#MOST_COUNTED}
      */
     public record Found(Page<TrackedMail> mails, Map<String, String> names, Map<Group, Integer> counts) {}
 
@@ -111,13 +113,13 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
 
     /**
      * @param at until when they had died
-     * @param dead not more than {@link MailDesk#MOST_COUNTED}
+     * @param dead not more than {@link OperatorRepository#MOST_COUNTED}
      * @param first of them
      */
     public record Preview(Instant at, List<DeadMail> dead, List<TrackedMail> first, Map<String, String> names) {}
 
     /** Counts the matching dead emails exactly, however many there are. */
-    public MailDesk.DeadCount countDead(Member reader, DeadFilter filter) {
+    public OperatorRepository.DeadCount countDead(Member reader, DeadFilter filter) {
         return as(reader, operations -> operations.control().countDead(filter));
     }
 
@@ -135,7 +137,7 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
         return new Story(mail, names(List.of(mail)).get(mail.recipient()), latest.orElse(null));
     }
 
-    public MailDesk.Overview overview(Member reader, Instant since) {
+    public OperatorRepository.Overview overview(Member reader, Instant since) {
         return as(reader, operations -> operations.status().overview(since));
     }
 
@@ -235,24 +237,24 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
         return relayCheck.run(operator.email(), operator.locale());
     }
 
-    public MailDesk.Stats stats(Member reader) {
+    public Stats stats(Member reader) {
         return as(reader, operations -> operations.status().stats());
     }
 
-    public MailDesk.Stats setPaused(Member actor, boolean paused) {
+    public Stats setPaused(Member actor, boolean paused) {
         return as(actor, operations -> {
             operations.control().setPaused(paused);
             return operations.status().stats();
         });
     }
 
-    public Page<MailDesk.Suppression> suppressions(Member reader, Page.Request page) {
+    public Page<Suppression> suppressions(Member reader, Page.Request page) {
         return as(reader, operations -> operations.suppressed().list(page));
     }
 
     /** Contents hold names and addresses, so they do not stay for ever. */
     public void forget(Instant before) {
-        while (transactions.call(tx -> tx.mailDesk().forget(before, BATCH)) == BATCH) {
+        while (transactions.call(tx -> tx.emails().forget(before, BATCH)) == BATCH) {
             // the next batch
         }
     }

@@ -9,7 +9,6 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Localized;
 import java.util.List;
 import java.util.Map;
@@ -25,21 +24,19 @@ public record Exports(Transactions transactions) {
 
     public List<Member> members(Member reader) {
         Access.toRead(reader);
-        return transactions.call(tx -> StudioRepositories.of(tx).directory().all());
+        return transactions.call(tx -> tx.directory().all());
     }
     /** Returns the batch of members that follows this one by name, or the first for null. It is empty at the end. */
     public List<Member> members(Member reader, @Nullable Member last) {
         Access.toRead(reader);
-        return transactions.call(tx -> StudioRepositories.of(tx).directory().after(last, BATCH));
+        return transactions.call(tx -> tx.directory().after(last, BATCH));
     }
 
     /** Returns the passes of these members that are not revoked and have visits left, by member. */
     public Map<UUID, List<Pass>> balances(Member reader, List<Member> members) {
         Access.toRead(reader);
         return transactions
-                .call(tx -> StudioRepositories.of(tx)
-                        .passes()
-                        .ofAll(members.stream().map(Member::id).toList()))
+                .call(tx -> tx.passes().ofAll(members.stream().map(Member::id).toList()))
                 .stream()
                 .filter(pass -> !pass.revoked() && pass.remaining() > 0)
                 .collect(Collectors.groupingBy(Pass::memberId));

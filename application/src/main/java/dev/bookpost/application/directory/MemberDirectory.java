@@ -19,9 +19,7 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.Created;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -40,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public record MemberDirectory(Transactions transactions, Reminders reminders, Clock clock) {
     public List<Member> byName(Member reader, String query, int offset, int limit) {
         Access.toRead(reader);
-        return transactions.call(tx -> StudioRepositories.of(tx).directory().byName(query, offset, limit));
+        return transactions.call(tx -> tx.directory().byName(query, offset, limit));
     }
     /**
      * Adds a member without emailing them. The address may be blank; the same key and profile then return the same
@@ -95,7 +93,7 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
         }
         tx.members().removeTokensExcept(before);
         // The caller rewrites the queued reminders, which gives them new links.
-        InternalRepositories.of(tx).accountLinks().revokeUnsubscribeLinks(before);
+        tx.accountLinks().revokeUnsubscribeLinks(before);
         tx.outbox().withdraw(MemberMails.WELCOME, before.id());
         tx.outbox().withdraw(MemberMails.PASSWORD_RESET, before.id());
         List<UUID> references = Stream.concat(Stream.of(before.id()), tx.bookings().idsOf(before).stream())

@@ -10,7 +10,6 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 public record StaffDirectory(Transactions transactions, Clock clock) {
     public List<Member> list(Member operator) {
         Access.toChange(operator);
-        return transactions.call(tx -> StudioRepositories.of(tx).directory().staff());
+        return transactions.call(tx -> tx.directory().staff());
     }
     /** Gives the account with this address a role. Someone new gets an account and an invitation. */
     public Member assign(Member operator, String email, String name, String roleName) {
@@ -47,7 +46,7 @@ public record StaffDirectory(Transactions transactions, Clock clock) {
             Member member = before.withRole(role);
             tx.members().save(member);
             if (role != before.role()) {
-                StudioRepositories.of(tx).revokeApiTokens(member.id());
+                tx.apiTokens().removeOwnedBy(member.id());
             }
             if (before.role() == Role.OPERATOR
                     && role != Role.OPERATOR

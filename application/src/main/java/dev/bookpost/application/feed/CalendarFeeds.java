@@ -12,7 +12,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,20 +63,20 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
                             .isEmpty()) {
                 throw new Refusal(Refusal.Code.UNAUTHENTICATED);
             }
-            StudioRepositories.of(tx).feeds().put(issued.feed(), issued.token());
+            tx.feeds().put(issued.feed(), issued.token());
         });
         return issued;
     }
 
     public List<Feed> of(Member owner) {
-        return transactions.call(tx -> StudioRepositories.of(tx).feeds().of(owner.id()));
+        return transactions.call(tx -> tx.feeds().of(owner.id()));
     }
 
     public void revoke(Member owner, UUID id) {
         transactions.run(tx -> {
             tx.members().lock(owner.id());
             Access.refuseIfRevoked(tx, owner);
-            StudioRepositories.of(tx).feeds().remove(owner.id(), id);
+            tx.feeds().remove(owner.id(), id);
         });
     }
     /** Returns the iCalendar text of a feed, in its owner's language. Use {@link #lines} for a feed of any size. */
@@ -91,7 +90,7 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
      */
     public Stream<String> lines(String token, String publicUrl) {
         return transactions.call(tx -> {
-            Feed feed = StudioRepositories.of(tx).feeds().find(token).orElseThrow(Refusal::notFound);
+            Feed feed = tx.feeds().find(token).orElseThrow(Refusal::notFound);
             Member owner = tx.members().get(feed.ownerId());
             if (feed.scope() != Feed.Scope.MEMBER && owner.role() == Role.MEMBER) {
                 throw Refusal.notFound();
@@ -110,7 +109,7 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
                                     tx,
                                     feed.teacher(),
                                     tx.resources().all(),
-                                    StudioRepositories.of(tx).substitutions().during(period));
+                                    tx.substitutions().during(period));
                     });
         });
     }

@@ -18,7 +18,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -112,8 +111,7 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
     private Classes readClasses(Transaction tx, Stream<Resource> resources) {
         Set<UUID> ids = resources.filter(Resource::isClass).map(Resource::id).collect(Collectors.toSet());
         return new Classes(
-                tx.bookings().countLiveOf(ids, period),
-                InternalRepositories.of(tx).schedules().revisions());
+                tx.bookings().countLiveOf(ids, period), tx.schedules().revisions());
     }
 
     /** Empty classes start today, because the timetable of earlier days is not known. */

@@ -6,7 +6,6 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.util.UUID;
 
 /** Who may do what. Use cases ask here, so it does not matter which page or call leads to them. */
@@ -53,7 +52,7 @@ public final class Access {
         if (caller.emailConfirmed()) {
             return;
         }
-        boolean revoked = InternalRepositories.of(tx).accountLinks().isClaimed(caller)
+        boolean revoked = tx.accountLinks().isClaimed(caller)
                 || tx.members().find(caller.email())
                         .filter(account -> account.passwordHash() != null && !account.hasUsablePassword())
                         .isPresent();

@@ -21,11 +21,9 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.member.internal.MemberFilter;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -151,8 +149,8 @@ public record Accounts(
     /** Returns the latest emails to the member's current address that were sent or failed, newest first. */
     public List<TrackedMail> latestMails(Member member) {
         Set<MailState> decided = Set.of(MailState.SENT, MailState.DEAD, MailState.DISCARDED);
-        MailDesk.Filter toMember = new MailDesk.Filter(null, List.of(member.email().value()), null, null);
-        return transactions.call(tx -> tx.mailDesk().list(decided, toMember, new Page.Request(null, 20))).items();
+        OperatorRepository.Filter toMember = new OperatorRepository.Filter(null, List.of(member.email().value()), null, null);
+        return transactions.call(tx -> tx.emails().list(decided, toMember, new Page.Request(null, 20))).items();
     }
 
     /** What mails to or about this member refer to. */
@@ -203,7 +201,7 @@ public record Accounts(
         Access.toChange(actor);
         transactions.run(tx -> {
             // Logged first, so that erasing the operator's own account reaches this entry.
-            tx.mailDesk().logChange(actor.email().value(), ActionLog.OtherChange.ERASED.name());
+            tx.emails().logChange(actor.email().value(), ActionLog.OtherChange.ERASED.name());
             lockStudioAndRefuseIfLastOperator(tx, id);
             erase(lifecycle.lockMember(tx, id), id, true);
         });
@@ -221,7 +219,7 @@ public record Accounts(
     public void forget() {
         Instant now = clock.instant();
         transactions.run(tx -> tx.members().removeExpiredTokens(now));
-        transactions.run(tx -> InternalRepositories.of(tx).waitlistRequests().removePast(now));
+        transactions.run(tx -> tx.waitlistRequests().removePast(now));
         int erased = 0;
         while (erased < MOST_AT_ONCE && forgetOne(now)) {
             erased++;
@@ -245,7 +243,7 @@ public record Accounts(
         Member member = locks.member(id);
         lifecycle.erase(locks, member);
         EmailErasure.erase(tx, member, references(tx, member), byOperator);
-        StudioRepositories.of(tx).revokeApiTokens(member.id());
+        tx.apiTokens().removeOwnedBy(member.id());
         tx.members().erase(member);
     }
 }

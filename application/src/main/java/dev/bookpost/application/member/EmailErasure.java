@@ -5,7 +5,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,16 +32,17 @@ final class EmailErasure {
         for (EmailAddress address : addressesOf(tx, member, accountEmails)) {
             boolean wasInUse = address.equals(member.email()) || wasInUse(address, accountEmails);
             if (member.hasConfirmed(address) || member.role() != Role.MEMBER || (byOperator && wasInUse)) {
-                tx.mailDesk().erase(address);
+                tx.emails().erase(address);
             } else {
                 unproven.add(address);
             }
         }
         tx.outbox().erase(references);
         for (EmailAddress address : unproven) {
-            MailDesk.Filter toAddress = new MailDesk.Filter(null, List.of(address.value()), null, null);
-            if (tx.mailDesk().count(null, toAddress, 1) == 0) {
-                tx.mailDesk().erase(address);
+            OperatorRepository.Filter toAddress =
+                    new OperatorRepository.Filter(null, List.of(address.value()), null, null);
+            if (tx.emails().count(null, toAddress, 1) == 0) {
+                tx.emails().erase(address);
             }
         }
     }

@@ -18,8 +18,6 @@ import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Locale;
@@ -163,8 +161,8 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
             // The person who signed up knew the same password as the owner of the address, so the sessions are hers.
             boolean keepsSessions = knowsPassword && !before.emailConfirmed()
                     && (hash == null || !link.changesAddress() || newPassword.equals(currentPassword));
-            if (keepsSessions && !InternalRepositories.of(tx).areStandIns()) {
-                InternalRepositories.of(tx).accountLinks().revokeAllExcept(member, token);
+            if (keepsSessions) {
+                tx.accountLinks().revokeAllExcept(member, token);
             } else {
                 tx.members().removeTokensExcept(member, session, token);
             }
@@ -250,7 +248,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
             tx.members().save(member);
             tx.members().setPassword(member, hash);
             tx.members().removeTokensExcept(member);
-            StudioRepositories.of(tx).revokeApiTokens(member.id());
+            tx.apiTokens().removeOwnedBy(member.id());
             updateBookings(tx, before, member);
         });
     }

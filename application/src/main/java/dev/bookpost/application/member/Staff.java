@@ -10,7 +10,6 @@ import dev.bookpost.domain.member.MemberRepository.Account;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.util.Optional;
 
 /** Manages staff accounts from the command line. */
@@ -35,7 +34,7 @@ public record Staff(Transactions transactions, Passwords passwords) {
         tx.members().save(member);
         tx.members().setPassword(member, hash);
         tx.members().removeTokensExcept(member);
-        StudioRepositories.of(tx).revokeApiTokens(member.id());
+        tx.apiTokens().removeOwnedBy(member.id());
         return member;
     }
 
@@ -44,7 +43,7 @@ public record Staff(Transactions transactions, Passwords passwords) {
         transactions.run(tx -> {
             Member member = tx.members().find(email).map(Account::member).orElseThrow(Refusal::notFound);
             tx.members().save(member.withRole(Role.MEMBER));
-            StudioRepositories.of(tx).revokeApiTokens(member.id());
+            tx.apiTokens().removeOwnedBy(member.id());
             tx.members().removeTokensExcept(member);
         });
     }

@@ -5,7 +5,6 @@ import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.notice.NotificationTopic;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 public record Subscriptions(Transactions transactions) {
     public Set<NotificationTopic> of(Member staff) {
         Access.toRead(staff);
-        return transactions.call(tx -> StudioRepositories.of(tx).subscriptions().topicsOf(staff.id()));
+        return transactions.call(tx -> tx.subscriptions().topicsOf(staff.id()));
     }
 
     public void replace(Member staff, Collection<String> names) {
@@ -29,7 +28,7 @@ public record Subscriptions(Transactions transactions) {
                 given -> given.stream().map(NotificationTopic::valueOf).collect(Collectors.toSet()));
         transactions.run(tx -> {
             tx.members().lockExisting(staff.id());
-            StudioRepositories.of(tx).subscriptions().replace(staff.id(), topics);
+            tx.subscriptions().replace(staff.id(), topics);
         });
     }
 }

@@ -4,7 +4,7 @@ import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.outbox.internal.alerts.OperatorAlerts;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.AlertRepository;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OutboxStore;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -22,14 +22,14 @@ public final class AlertOperatorUseCase {
     private final OperatorAlerts delegate;
 
     /**
-     * Takes a function that reads {@link MailDesk#overview} in a transaction.
+     * Takes a function that reads {@link OperatorRepository#overview} in a transaction.
      *
      * @deprecated This reports neither a failover nor a stalled dispatcher. Use
      *     {@link #AlertOperatorUseCase(OutboxStore, BooleanSupplier, AlertChannel, InstantSource)}.
      */
     @Deprecated(since = "0.5")
     public AlertOperatorUseCase(
-            Function<Instant, MailDesk.Overview> overviewSince,
+            Function<Instant, OperatorRepository.Overview> overviewSince,
             AlertRepository alerts,
             AlertChannel channel,
             InstantSource clock) {

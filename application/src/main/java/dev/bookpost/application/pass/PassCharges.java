@@ -16,7 +16,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import java.time.Instant;
 import java.util.List;
@@ -122,6 +121,6 @@ public record PassCharges() implements BookingListener {
     }
 
     private static Stream<Pass> covering(Transaction tx, UUID memberId, Resource resource, Slot slot) {
-        return StudioRepositories.of(tx).passes().of(memberId).stream().filter(pass -> pass.covers(resource, slot));
+        return tx.passes().of(memberId).stream().filter(pass -> pass.covers(resource, slot));
     }
 }

@@ -13,7 +13,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.pass.PassLedger;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.Created;
 import dev.bookpost.domain.text.Typed;
 import java.time.Duration;
@@ -85,7 +84,7 @@ public record Passes(Transactions transactions) {
         UUID id = new UUID(ofKey.getMostSignificantBits(), ofRequest.getLeastSignificantBits());
         return transactions.call(tx -> {
             tx.members().lockExisting(memberId);
-            for (Pass earlier : StudioRepositories.of(tx).passes().of(memberId)) {
+            for (Pass earlier : tx.passes().of(memberId)) {
                 if (earlier.id().equals(id) || earlier.id().equals(ofRequest)) {
                     return new Created<>(earlier, true);
                 }
@@ -94,8 +93,7 @@ public record Passes(Transactions transactions) {
                 }
             }
             checkResources(tx, resourceIds);
-            StudioRepositories.of(tx)
-                    .passes()
+            tx.passes()
                     .add(new Pass(
                             id,
                             memberId,
@@ -148,7 +146,7 @@ public record Passes(Transactions transactions) {
                     terms.until(),
                     resourceIds,
                     false);
-            StudioRepositories.of(tx).passLedger().update(edited);
+            tx.passLedger().update(edited);
             return edited;
         });
     }
@@ -167,7 +165,7 @@ public record Passes(Transactions transactions) {
     }
 
     private static Pass find(Transaction tx, UUID memberId, UUID id) {
-        return StudioRepositories.of(tx).passes().of(memberId).stream()
+        return tx.passes().of(memberId).stream()
                 .filter(pass -> pass.id().equals(id))
                 .findFirst()
                 .orElseThrow(Refusal::notFound);
@@ -178,16 +176,15 @@ public record Passes(Transactions transactions) {
         Access.toRead(reader);
         return passIds.isEmpty()
                 ? Map.of()
-                : transactions.call(tx -> StudioRepositories.of(tx).passLedger().balances(passIds, threshold(tx, now)));
+                : transactions.call(tx -> tx.passLedger().balances(passIds, threshold(tx, now)));
     }
 
     /** Lists the passes with few visits or days left whose members have not renewed them. */
     public List<Holding> runningOut(Member reader, Instant now, int offset, int limit) {
         Access.toRead(reader);
-        return transactions.call(tx ->
-                StudioRepositories.of(tx).passLedger().runningOut(threshold(tx, now), offset, limit).stream()
-                        .map(pass -> new Holding(pass, tx.members().get(pass.memberId())))
-                        .toList());
+        return transactions.call(tx -> tx.passLedger().runningOut(threshold(tx, now), offset, limit).stream()
+                .map(pass -> new Holding(pass, tx.members().get(pass.memberId())))
+                .toList());
     }
 
     private static PassLedger.Threshold threshold(Transaction tx, Instant now) {
@@ -198,14 +195,14 @@ public record Passes(Transactions transactions) {
 
     public List<Pass> of(Member reader, UUID memberId) {
         Access.toReadAbout(reader, memberId);
-        return transactions.call(tx -> StudioRepositories.of(tx).passes().of(memberId));
+        return transactions.call(tx -> tx.passes().of(memberId));
     }
     /** Stops further use of a pass. Bookings already charged to it stay. */
     public void revoke(Member actor, UUID memberId, UUID id) {
         Access.toRunDesk(actor);
         transactions.run(tx -> {
             tx.members().lock(memberId);
-            if (!StudioRepositories.of(tx).passes().revoke(memberId, id)) {
+            if (!tx.passes().revoke(memberId, id)) {
                 throw Refusal.notFound();
             }
         });

@@ -8,8 +8,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.report.ReportRepository.Totals;
-import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -58,12 +56,11 @@ public record MonthlyReports(Transactions transactions) {
             Map<UUID, Integer> capacities =
                     tx.resources().all().stream().collect(Collectors.toMap(Resource::id, Resource::capacity));
             Slot possibleStarts = new Slot(period.start().minus(LONGEST_BOOKING), period.end());
-            List<Totals> all = StudioRepositories.of(tx).reports().startingIn(possibleStarts).stream()
+            List<Totals> all = tx.reports().startingIn(possibleStarts).stream()
                     .map(row -> shareOf(period, row, capacities.getOrDefault(row.resourceId(), row.bookings())))
                     .filter(row -> row.minutes() > 0 || !row.start().isBefore(period.start()))
                     .toList();
-            Map<UUID, Instant> archiveDates =
-                    InternalRepositories.of(tx).terms().archiveDates();
+            Map<UUID, Instant> archiveDates = tx.terms().archiveDates();
             List<ResourceFigures> resources = new ArrayList<>();
             long offeredInAll = 0;
             for (Resource resource : tx.resources().all()) {

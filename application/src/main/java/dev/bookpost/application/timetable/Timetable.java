@@ -26,7 +26,6 @@ import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.internal.Freed;
@@ -78,8 +77,7 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
             List<Resource> classes = tx.resources().all().stream()
                     .filter(resource -> resource.isClass() && !resource.archived())
                     .toList();
-            List<WaitlistEntry> waiting =
-                    StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, week.start(), week.end()));
+            List<WaitlistEntry> waiting = tx.waitlists().list(new Filter(null, null, null, week.start(), week.end()));
             return new BegunLessons(tx, clock.instant())
                     .correct(tx.bookings().occupancies(classes, week).stream()
                             .flatMap(occupancy -> lessons(occupancy, week, waiting))
@@ -130,8 +128,7 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
             tx.resources()
                     .all()
                     .forEach(resource -> names.add(resource.requirements().teacher()));
-            StudioRepositories.of(tx)
-                    .substitutions()
+            tx.substitutions()
                     .during(Slot.of(clock.instant(), Duration.ofDays(366)))
                     .forEach(change -> names.add(change.teacher()));
             names.remove("");
@@ -204,7 +201,7 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                 return;
             }
             assign(tx, resource, slot, teacher);
-            StudioRepositories.of(tx).addEvent(StudioEvent.resourceUpdated(resourceId, clock.instant()));
+            tx.events().add(StudioEvent.resourceUpdated(resourceId, clock.instant()));
             for (Booking booking : lockResourceAndList(tx, resourceId, slot)) {
                 TeacherChangeEmails.send(locks, booking, teacher, clock.instant());
             }
@@ -217,7 +214,7 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
 
     private void assign(Transaction tx, Resource resource, Slot slot, String teacher) {
         Slot period = resource.rules().withBreak(slot);
-        SubstitutionRepository substitutions = StudioRepositories.of(tx).substitutions();
+        SubstitutionRepository substitutions = tx.substitutions();
         substitutions.removeOverlapping(resource.id(), period);
         if (!teacher.equalsIgnoreCase(resource.requirements().teacher())) {
             substitutions.add(new Substitution(resource.id(), period, teacher));

@@ -5,7 +5,6 @@ import dev.bookpost.application.booking.internal.WideLockNeeded;
 import dev.bookpost.application.waitlist.internal.WaitlistTimes;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.util.List;
 import java.util.Map;
@@ -50,9 +49,7 @@ record PromotionReach(BookingLocks locks, Slot period) {
         }
         Slot span = WaitlistTimes.spanning(others.stream().map(Waiting::period).toList());
         SharedSchedule schedule = new SharedSchedule(
-                List.of(),
-                Map.of(),
-                StudioRepositories.of(locks.tx()).substitutions().during(span));
+                List.of(), Map.of(), locks.tx().substitutions().during(span));
         return others.stream()
                 .anyMatch(other -> memberIds.contains(other.entry().memberId())
                         || locks.resourceIds().stream()

@@ -13,7 +13,6 @@ import dev.bookpost.domain.booking.Overlaps;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.util.ArrayList;
@@ -186,6 +185,6 @@ public record WaitlistPriority() implements BookingListener {
     }
 
     private static WaitlistRepository waitlist(BookingLocks locks) {
-        return StudioRepositories.of(locks.tx()).waitlists();
+        return locks.tx().waitlists();
     }
 }

@@ -20,11 +20,9 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import dev.bookpost.domain.waitlist.internal.Freed;
@@ -46,7 +44,7 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
 
     @Override
     public List<UUID> membersToLock(Transaction tx, Set<UUID> resourceIds) {
-        return StudioRepositories.of(tx).waitlists().ofResources(resourceIds).stream()
+        return tx.waitlists().ofResources(resourceIds).stream()
                 .map(WaitlistEntry::memberId)
                 .toList();
     }
@@ -133,7 +131,7 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                 end(waiting.entry(), locks);
             } else {
                 if (!waiting.slot().equals(stored.slot())) {
-                    InternalRepositories.of(locks.tx()).schedules().moveWaitlistEntry(stored.id(), waiting.slot());
+                    locks.tx().schedules().moveWaitlistEntry(stored.id(), waiting.slot());
                 }
                 remaining.add(waiting);
             }
@@ -194,6 +192,6 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
     }
 
     private static WaitlistRepository waitlist(BookingLocks locks) {
-        return StudioRepositories.of(locks.tx()).waitlists();
+        return locks.tx().waitlists();
     }
 }

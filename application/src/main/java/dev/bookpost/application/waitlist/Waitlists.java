@@ -30,8 +30,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
@@ -75,7 +73,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             Transaction tx = locks.tx();
             refuseUnlessFull(locks, memberId, resourceId, slot);
             Access.refuseIfRevoked(tx, actor);
-            WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
+            WaitlistRepository waitlist = tx.waitlists();
             WaitlistEntry entry = waitlist.add(resourceId, memberId, slot, note);
             if (entry.position() > MAX_PER_TIME
                     || waitlist.list(new Filter(null, null, memberId, null, null))
@@ -98,10 +96,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             Transaction tx = locks.tx();
             refuseUnlessFull(locks, member.id(), resourceId, slot);
             Access.refuseIfRevoked(tx, member);
-            if (InternalRepositories.of(tx).areStandIns()) {
-                throw new Refusal(Code.EMAIL_UNCONFIRMED);
-            }
-            InternalRepositories.of(tx).waitlistRequests().save(member.id(), request);
+            tx.waitlistRequests().save(member.id(), request);
             return request;
         });
     }
@@ -137,7 +132,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     public WaitlistEntry leave(Member actor, UUID id) {
         Access.toBook(actor, actor.id());
         return transactions.callAsWriter(tx -> {
-            WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
+            WaitlistRepository waitlist = tx.waitlists();
             Refusal gone = Refusal.because(Code.NOT_FOUND, "fault.waitlist.gone");
             WaitlistEntry entry = waitlist.find(id)
                     .filter(found -> actor.role().runsDesk() || found.memberId().equals(actor.id()))
@@ -187,7 +182,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     public List<WaitingMember> list(Member reader, Filter filter) {
         Access.toReadAbout(reader, filter.memberId());
         return transactions.call(tx -> {
-            List<WaitlistEntry> entries = StudioRepositories.of(tx).waitlists().list(filter);
+            List<WaitlistEntry> entries = tx.waitlists().list(filter);
             if (entries.isEmpty()) {
                 return List.of();
             }
@@ -195,8 +190,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                     tx.resources().lookupOf(entries.stream().map(WaitlistEntry::resourceId));
             Map<UUID, Member> members = reader.id().equals(filter.memberId())
                     ? Map.of(reader.id(), reader)
-                    : StudioRepositories.of(tx)
-                            .directory()
+                    : tx.directory()
                             .byId(entries.stream().map(WaitlistEntry::memberId).collect(Collectors.toSet()));
             return entries.stream()
                     .filter(entry -> members.containsKey(entry.memberId())) // erased since the first query
@@ -247,7 +241,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     /** Like {@link #list}, but returns one page, without resources and members. */
     public Page<WaitlistEntry> page(Member reader, Filter filter, Page.Request request) {
         Access.toReadAbout(reader, filter.memberId());
-        return transactions.call(tx -> StudioRepositories.of(tx).waitlists().page(filter, request));
+        return transactions.call(tx -> tx.waitlists().page(filter, request));
     }
 
     /**
@@ -274,8 +268,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
 
     private List<Waiting> entriesToReview(Transaction tx) {
         Instant now = clock.instant();
-        List<WaitlistEntry> entries =
-                StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, null, null));
+        List<WaitlistEntry> entries = tx.waitlists().list(new Filter(null, null, null, null, null));
         Function<UUID, Resource> resources =
                 tx.resources().lookupOf(entries.stream().map(WaitlistEntry::resourceId));
         List<Waiting> all = entries.stream()

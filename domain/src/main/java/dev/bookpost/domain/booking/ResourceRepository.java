@@ -69,9 +69,4 @@ public interface ResourceRepository {
         Page.Request everything = new Page.Request(null, Integer.MAX_VALUE - 1);
         return Stream.of(false, true).flatMap(archived -> list(archived, everything).items().stream()).toList();
     }
-
-    /** Looks up the repository of a studio feature by class. A new store implements {@code StudioRepositories.Provider}. */
-    default <T> T featureRepository(Class<T> port) {
-        throw new UnsupportedOperationException("This storage does not implement " + port.getName());
-    }
 }

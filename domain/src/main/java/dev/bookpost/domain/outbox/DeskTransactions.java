@@ -8,5 +8,5 @@ import org.jspecify.annotations.NullMarked;
 public interface DeskTransactions {
 
     /** Runs a query or an action in a transaction of its own. The work may run again after a deadlock. */
-    <R> R manage(Function<MailDesk, R> work);
+    <R> R manage(Function<OperatorRepository, R> work);
 }

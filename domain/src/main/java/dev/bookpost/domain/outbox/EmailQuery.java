@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record EmailQuery(
-        MailDesk.Filter filter,
+        OperatorRepository.Filter filter,
         @Nullable Set<MailState> states,
         @Nullable Instant before,
         @Nullable Reason reason,
@@ -31,7 +31,7 @@ public record EmailQuery(
     public static final long BEFORE_OLDEST = -1;
 
     /** Returns the query that has no other condition than the filter. */
-    public static EmailQuery of(MailDesk.Filter filter) {
+    public static EmailQuery of(OperatorRepository.Filter filter) {
         return new EmailQuery(filter, null, null, null, null, 0, Long.MAX_VALUE);
     }
 
@@ -61,14 +61,14 @@ public record EmailQuery(
     }
 
     /** Runs this query on a desk that knows only states and filters, by reading on until the page is full. */
-    Page<TrackedMail> scan(MailDesk desk, Page.Request page) {
+    Page<TrackedMail> scan(OperatorRepository desk, Page.Request page) {
         List<TrackedMail> found = new ArrayList<>();
         String cursor = page.after();
         do {
             Page<TrackedMail> part = desk.list(
                     states,
                     filter,
-                    new Page.Request(cursor, Math.min(page.limit() - found.size(), MailDesk.MOST_COUNTED)));
+                    new Page.Request(cursor, Math.min(page.limit() - found.size(), OperatorRepository.MOST_COUNTED)));
             part.items().stream().filter(this::meetsOtherConditions).forEach(found::add);
             cursor = part.next();
         } while (cursor != null && found.size() < page.limit());

@@ -42,7 +42,7 @@ public interface LibraryStore extends OutboxStore {
      * Like {@link #addCopies}, and keeps a subject with each email and its history, until that is deleted or its recipient is
      * erased. By default the subject is dropped.
      *
-     * @param subject opaque ASCII text of up to 4,000 characters, for {@link MailDesk#subjects}
+     * @param subject opaque ASCII text of up to 4,000 characters, for {@link OperatorRepository#subjects}
      */
     default UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
         return addCopies(connection, copies);

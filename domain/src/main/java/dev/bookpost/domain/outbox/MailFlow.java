@@ -1,6 +1,6 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.MailDesk.Overview;
+import dev.bookpost.domain.outbox.OperatorRepository.Overview;
 
 /** Whether mails leave, and if not, why. */
 public enum MailFlow {

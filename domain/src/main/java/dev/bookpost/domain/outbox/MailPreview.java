@@ -22,7 +22,7 @@ public interface MailPreview {
         return Optional.empty();
     }
 
-    /** Decodes one of {@link MailDesk#subjects}, if this preview can. */
+    /** Decodes one of {@link OperatorRepository#subjects}, if this preview can. */
     default Optional<String> readKeptSubject(String stored) {
         return Optional.empty();
     }

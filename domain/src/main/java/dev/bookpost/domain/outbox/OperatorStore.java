@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
-/** A store that has a {@link MailDesk}, which the console, searches and bulk actions need. It uses the desk for the rest too. */
+/** A store that has a {@link OperatorRepository}, which the console, searches and bulk actions need. It uses the desk for the rest too. */
 @NullMarked
 public interface OperatorStore extends LibraryStore, DeskTransactions {
 
@@ -19,8 +19,8 @@ public interface OperatorStore extends LibraryStore, DeskTransactions {
     String APPLICATION = "application@localhost.localdomain";
 
     @Override
-    default MailDesk.Stats stats() {
-        return manage(MailDesk::stats);
+    default Stats stats() {
+        return manage(OperatorRepository::stats);
     }
 
     @Override
@@ -30,7 +30,7 @@ public interface OperatorStore extends LibraryStore, DeskTransactions {
 
     @Override
     default DelayedEmails delayed() {
-        return manage(MailDesk::delayed);
+        return manage(OperatorRepository::delayed);
     }
 
     @Override
@@ -50,7 +50,7 @@ public interface OperatorStore extends LibraryStore, DeskTransactions {
 
     @Override
     default Page<TrackedMail> list(Set<MailState> states, Page.Request page) {
-        return manage(desk -> desk.list(states, MailDesk.Filter.ANY, page));
+        return manage(desk -> desk.list(states, OperatorRepository.Filter.ANY, page));
     }
 
     @Override

@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record OutboxActivity(
-        MailDesk.Stats stats,
+        Stats stats,
         int waiting,
         int oldestWaitingSeconds,
         int sent,
         @Nullable Instant lastDeath) {
 
     /** Extracts the activity from the console's overview. */
-    public static OutboxActivity of(MailDesk.Overview overview) {
+    public static OutboxActivity of(OperatorRepository.Overview overview) {
         Instant lastDeath = overview.dead().stream()
-                .map(MailDesk.DeadGroup::latest)
+                .map(OperatorRepository.DeadGroup::latest)
                 .max(Comparator.naturalOrder())
                 .orElse(null);
         return new OutboxActivity(

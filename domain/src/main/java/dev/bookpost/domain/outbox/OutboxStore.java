@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 public interface OutboxStore extends OutboxTransactions {
 
     /** Returns the size of the queue and the worst state that any dispatcher reports. */
-    MailDesk.Stats stats();
+    Stats stats();
 
     /** Returns the figures for alerts. Emails count as sent from the given time on. */
     OutboxActivity activitySince(Instant since);

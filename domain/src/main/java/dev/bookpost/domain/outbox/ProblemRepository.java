@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds the emails that have died, expired or become delayed since a given time, inside an open transaction. Reports and the
- * console both read it. Each list ends at {@link MailDesk#MOST_COUNTED} emails.
+ * console both read it. Each list ends at {@link OperatorRepository#MOST_COUNTED} emails.
  */
 @NullMarked
 public interface ProblemRepository {
@@ -38,7 +38,7 @@ public interface ProblemRepository {
     int countQueuedButExpiredAfter(Instant time);
 
     /** Counts the emails that operators have resent, or discarded, after this time. */
-    int countResentOrDiscardedAfter(Instant time, MailDesk.Act.Kind kind);
+    int countResentOrDiscardedAfter(Instant time, OperatorRepository.Act.Kind kind);
 
     /** Returns the emails that were due after one time, and were sent after another, more than {@link DelayedEmails#AFTER} late. */
     List<UUID> sentLate(Instant dueAfter, Instant sentAfter);

@@ -57,7 +57,7 @@ public interface WaitRepository {
     /** Makes one held email due. */
     void wake(UUID id);
 
-    /** Counts the delayed emails, up to {@link MailDesk#MOST_COUNTED}. */
+    /** Counts the delayed emails, up to {@link OperatorRepository#MOST_COUNTED}. */
     DelayedEmails delayed();
 
     /**

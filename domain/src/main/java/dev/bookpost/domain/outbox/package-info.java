@@ -25,7 +25,7 @@
  *
  * <h2>The state of the queue</h2>
  *
- * <p>{@link MailDesk.Stats} counts the emails that are {@code pending}, {@code sending}, {@code published} and
+ * <p>{@link Stats} counts the emails that are {@code pending}, {@code sending}, {@code published} and
  * {@code dead}. {@code due} counts the pending ones whose time has come. Its {@code relay} has the worst
  * {@link RelayState} that any process reports for the mail server or provider, which is {@code UNKNOWN} if none has
  * been running for 30 seconds. A {@link ProviderStatus} describes the primary provider or the fallback separately.

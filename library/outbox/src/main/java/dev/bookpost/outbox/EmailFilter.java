@@ -1,7 +1,7 @@
 package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.References;
 import java.time.Instant;
 import java.util.List;

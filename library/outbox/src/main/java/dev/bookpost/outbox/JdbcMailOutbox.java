@@ -27,12 +27,13 @@ import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.LibraryStore;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.outbox.Stats;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.desk.StoreFeatures;
 import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
@@ -268,7 +269,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * @param after the {@code next} of the previous page, or null for the first
      * @param limit the most addresses to return, from 1 to 200
      */
-    public Page<MailDesk.Suppression> suppressions(@Nullable String after, int limit) {
+    public Page<Suppression> suppressions(@Nullable String after, int limit) {
         Page.Request page = page(after, limit);
         return own().operate(operations -> operations.suppressed().list(page));
     }
@@ -449,7 +450,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * Returns the size of the queue and the state of the mail server, across all processes. The counts are exact, so
      * this takes longer with a large queue. The overview of {@link dev.bookpost.domain.outbox} explains the fields.
      */
-    public MailDesk.Stats stats() {
+    public Stats stats() {
         return translating(() -> store.stats());
     }
 

@@ -12,8 +12,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.bookpost.domain.Transaction;
-import dev.bookpost.domain.booking.ResourceRepository;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.tests.architecture.ProductionClasses;
 import dev.bookpost.tests.architecture.SystemClockRule;
@@ -55,13 +53,6 @@ class ArchitectureTest {
                 slices().matching("dev.bookpost.(*)..").should().notDependOnEachOther()
                         .ignoreDependency(alwaysTrue(), CORE)
                         .ignoreDependency(HOSTS, alwaysTrue())),
-
-        /** A lookup by class fails only when it runs. */
-        USE_CASES_USE_TYPED_PORTS(
-                dev.bookpost.application.Offender.class,
-                noClasses().that().resideInAPackage("dev.bookpost.application..")
-                        .should().callMethod(Transaction.class, "repository", Class.class)
-                        .orShould().callMethod(ResourceRepository.class, "featureRepository", Class.class)),
 
         /** The outbox can move into another program. */
         THE_OUTBOX_NAMES_NO_BOOKING(

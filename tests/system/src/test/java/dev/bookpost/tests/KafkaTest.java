@@ -146,7 +146,7 @@ class KafkaTest {
         TestDatabase.run("""
                 update email_outbox set next_attempt_at = now(), published_at = now() - interval '33 minutes',
                     due_at = now() - interval '33 minutes'""");
-        int oldestDue = DATABASE.transactions(() -> {}).call(tx -> tx.mailDesk().stats()).oldestDueSeconds();
+        int oldestDue = DATABASE.transactions(() -> {}).call(tx -> tx.emails().stats()).oldestDueSeconds();
         assertThat(oldestDue).isGreaterThanOrEqualTo(33 * 60);
 
         TestDatabase.run("update email_outbox set published_at = now() - interval '1 day'");

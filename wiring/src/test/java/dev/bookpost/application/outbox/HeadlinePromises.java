@@ -1,10 +1,12 @@
 package dev.bookpost.application.outbox;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.health.Headline;
 import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.health.OpenLosses;
@@ -82,10 +84,9 @@ final class HeadlinePromises {
         SimulatedStore store = simulation.store;
         RelayState state = store.states.getLast();
         int waiting = (int) store.queued().count();
-        MailDesk.Stats stats = new MailDesk.Stats(
-                waiting, 0, 0, 0, 0, 0, store.pausedSince != null, new MailDesk.Relay(state, null, null), null);
+        Stats stats = new Stats(waiting, 0, 0, 0, 0, 0, store.pausedSince != null, new Relay(state, null, null), null);
         return new Headline(
-                MailFlow.of(new MailDesk.Overview(stats, 0, 0, waiting, 0, 0, 0, 0, List.of(), List.of())),
+                MailFlow.of(new OperatorRepository.Overview(stats, 0, 0, waiting, 0, 0, 0, 0, List.of(), List.of())),
                 store.delayed(),
                 store.readProblems(all -> Losses.since(all, store.now().minus(Headline.PERIOD)))
                         .orElseThrow(),

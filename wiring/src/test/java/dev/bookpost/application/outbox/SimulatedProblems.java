@@ -4,8 +4,8 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.internal.health.DelayRule;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
@@ -72,7 +72,7 @@ final class SimulatedProblems implements ProblemRepository {
 
     /** The simulation has no operator. */
     @Override
-    public int countResentOrDiscardedAfter(Instant time, MailDesk.Act.Kind kind) {
+    public int countResentOrDiscardedAfter(Instant time, OperatorRepository.Act.Kind kind) {
         return 0;
     }
 

@@ -8,7 +8,6 @@ import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository.ExhaustedQuota;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
@@ -17,7 +16,9 @@ import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
 import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
@@ -59,7 +60,7 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
     private final NavigableSet<Row> leased = new TreeSet<>(ORDER);
     private final Map<UUID, Assignment> assignments = new HashMap<>();
     private final Map<Integer, Deque<SimulatedEmail>> groups = new HashMap<>();
-    private final Map<UUID, MailDesk.Relay> relays = new HashMap<>();
+    private final Map<UUID, Relay> relays = new HashMap<>();
     private final Map<UUID, Instant> seenAt = new LinkedHashMap<>();
     private final AlertRepository alerts = new MemoryAlerts(this::now);
     private final SimulatedWaits waits = new SimulatedWaits(this);
@@ -290,10 +291,9 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
         if (states.isEmpty() || states.getLast() != state) {
             states.add(state);
         }
-        MailDesk.Relay last = relays.get(dispatcher);
+        Relay last = relays.get(dispatcher);
         relays.put(
-                dispatcher,
-                new MailDesk.Relay(state, last != null && last.state() == state ? last.since() : now(), lastError));
+                dispatcher, new Relay(state, last != null && last.state() == state ? last.since() : now(), lastError));
         seenAt.put(dispatcher, now());
         return retryAskedAt;
     }
@@ -323,13 +323,13 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
     }
 
     @Override
-    public MailDesk.Stats stats() {
-        MailDesk.Relay worst = running()
+    public Stats stats() {
+        Relay worst = running()
                 .map(relays::get)
                 .max(Comparator.comparingInt(relay -> relay.state().severity()))
-                .orElse(new MailDesk.Relay(RelayState.UNKNOWN, null, null));
+                .orElse(new Relay(RelayState.UNKNOWN, null, null));
         List<Mail> due = Stream.concat(due(urgent, 100), due(bulk, 100)).toList();
-        return new MailDesk.Stats(
+        return new Stats(
                 rows.size(),
                 due.size(),
                 leased.size(),

@@ -3,14 +3,14 @@ package dev.bookpost.http.api.internal;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.Stats;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** The outbox's statistics in the API, with the state of each provider. */
 @NullMarked
-public record StatsJson(@JsonUnwrapped MailDesk.Stats stats, List<ProviderStatus> providers) {
+public record StatsJson(@JsonUnwrapped Stats stats, List<ProviderStatus> providers) {
     /** Reads both for this member. */
     public static StatsJson read(Mails mails, Member reader) {
         return new StatsJson(mails.stats(reader), mails.deliveries().providers(reader));

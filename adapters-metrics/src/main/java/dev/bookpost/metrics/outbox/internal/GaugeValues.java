@@ -4,8 +4,8 @@ import dev.bookpost.application.outbox.internal.RuntimeHealth;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.Stats;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /** Everything that the gauges need from the database. A part that cannot be read is empty, and the others still show. */
 @NullMarked
 record GaugeValues(
-        MailDesk.Stats stats,
+        Stats stats,
         Optional<DelayedEmails> delayed,
         List<ProviderStatus> providers,
         Map<BounceType, Integer> bounces,

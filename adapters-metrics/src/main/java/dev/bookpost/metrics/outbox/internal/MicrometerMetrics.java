@@ -5,11 +5,11 @@ import dev.bookpost.application.outbox.internal.RuntimeHealth;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.replies.Captures;
 import dev.bookpost.domain.outbox.internal.runtime.BackgroundRead;
 import io.micrometer.core.instrument.Counter;
@@ -66,12 +66,12 @@ public final class MicrometerMetrics implements DispatchObserver {
                         "bookpost.dispatcher.stalled",
                         () -> read().filter(GaugeValues::isStalled).isPresent() ? 1 : 0)
                 .register(registry);
-        addGauge("bookpost.outbox.mails", Tags.of("state", "pending"), MailDesk.Stats::pending);
-        addGauge("bookpost.outbox.mails", Tags.of("state", "due"), MailDesk.Stats::due);
-        addGauge("bookpost.outbox.mails", Tags.of("state", "sending"), MailDesk.Stats::sending);
-        addGauge("bookpost.outbox.mails", Tags.of("state", "published"), MailDesk.Stats::published);
-        addGauge("bookpost.outbox.mails", Tags.of("state", "dead"), MailDesk.Stats::dead);
-        addGauge("bookpost.outbox.oldest.due.seconds", Tags.empty(), MailDesk.Stats::oldestDueSeconds);
+        addGauge("bookpost.outbox.mails", Tags.of("state", "pending"), Stats::pending);
+        addGauge("bookpost.outbox.mails", Tags.of("state", "due"), Stats::due);
+        addGauge("bookpost.outbox.mails", Tags.of("state", "sending"), Stats::sending);
+        addGauge("bookpost.outbox.mails", Tags.of("state", "published"), Stats::published);
+        addGauge("bookpost.outbox.mails", Tags.of("state", "dead"), Stats::dead);
+        addGauge("bookpost.outbox.oldest.due.seconds", Tags.empty(), Stats::oldestDueSeconds);
         Gauge.builder(
                         "bookpost.outbox.delayed",
                         () -> read().flatMap(GaugeValues::delayed)
@@ -114,7 +114,7 @@ public final class MicrometerMetrics implements DispatchObserver {
     }
 
     /** The value is NaN while the store cannot be read. */
-    private void addGauge(String name, Tags tags, ToDoubleFunction<MailDesk.Stats> value) {
+    private void addGauge(String name, Tags tags, ToDoubleFunction<Stats> value) {
         Gauge.builder(
                         name,
                         () -> read().map(GaugeValues::stats)

@@ -3,8 +3,8 @@ package dev.bookpost.persistence.outbox.internal;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.BusyRecipient;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
 import java.time.Instant;
@@ -54,7 +54,7 @@ public record FloodQueries(
         return found;
     }
 
-    /** Implements {@link MailDesk#busyRecipients}, for emails that became due between the two times. */
+    /** Implements {@link OperatorRepository#busyRecipients}, for emails that became due between the two times. */
     public List<BusyRecipient> busyRecipients(DSLContext db, int most, Instant from, Instant to) {
         long newest = db.select(seq)
                 .from(emails)
@@ -65,7 +65,7 @@ public record FloodQueries(
         return db.select(recipient, DSL.count(), DSL.max(id.cast(SQLDataType.CHAR(36))))
                 .from(emails)
                 .where(
-                        seq.gt(newest - MailDesk.MOST_COUNTED),
+                        seq.gt(newest - OperatorRepository.MOST_COUNTED),
                         dueAt.between(from, to),
                         state.notIn(CANCELLED),
                         DSL.length(recipient).gt(0))

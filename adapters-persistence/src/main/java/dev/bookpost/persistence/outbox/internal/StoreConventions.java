@@ -3,9 +3,10 @@ package dev.bookpost.persistence.outbox.internal;
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.InvalidCursorException;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +34,7 @@ public final class StoreConventions {
     public static final Duration ALERT_RESERVATION = Duration.ofSeconds(30);
 
     /** What 0.5 shows for a change whose kind it does not know. This kind claims no change to any email. */
-    public static final MailDesk.Act.Kind OTHER_ACT = MailDesk.Act.Kind.RETRIED;
+    public static final OperatorRepository.Act.Kind OTHER_ACT = OperatorRepository.Act.Kind.RETRIED;
 
     public static final ClaimLimits NO_LIMITS = admitting(ClaimLimits.Admission.LOAD);
 
@@ -89,10 +90,10 @@ public final class StoreConventions {
     }
 
     /** Combines the reports of the running dispatchers. */
-    public static MailDesk.Relay worstOf(List<MailDesk.Relay> reports) {
+    public static Relay worstOf(List<Relay> reports) {
         return reports.stream()
                 .max(Comparator.comparingInt(relay -> relay.state().severity()))
-                .orElseGet(() -> new MailDesk.Relay(RelayState.UNKNOWN, null, null));
+                .orElseGet(() -> new Relay(RelayState.UNKNOWN, null, null));
     }
 
     /** Returns the conditions of a query apart from its states and its filter, for a table with these columns. */

@@ -7,7 +7,7 @@ import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import dev.bookpost.domain.outbox.internal.restore.RestoreTransactions;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
-import dev.bookpost.persistence.outbox.JooqMailDesk;
+import dev.bookpost.persistence.outbox.JooqOperatorRepository;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jooq.impl.DSL;
@@ -27,7 +27,7 @@ public record StudioRestoreTransactions(Database database, String repairs) imple
         return JdbcTransactions.withCustomPlans(database.dataSource(), database.schema())
                 .call(db -> {
                     Optional<DetectedRestore> restore =
-                            work.apply(new JooqMailDesk(db).internal().restores());
+                            work.apply(new JooqOperatorRepository(db).internal().restores());
                     if (restore.isPresent()) {
                         db.execute(repairs);
                     }

@@ -2,7 +2,6 @@ package dev.bookpost.application.booking.internal;
 
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,7 +23,7 @@ public final class AccountClaim {
                 || tx.members().withPassword(List.of(member)).isEmpty()) {
             return member;
         }
-        InternalRepositories.of(tx).accountLinks().markClaimed(member);
+        tx.accountLinks().markClaimed(member);
         return new Member(
                 member.id(),
                 member.email(),

@@ -13,11 +13,9 @@ import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.notice.NotificationTopic;
 import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -55,7 +53,7 @@ public final class BookingFacts {
     }
 
     public BookingTerms terms(UUID bookingId) {
-        return terms.computeIfAbsent(bookingId, InternalRepositories.of(tx).terms()::find);
+        return terms.computeIfAbsent(bookingId, tx.terms()::find);
     }
 
     /** Reads the terms of several bookings in one query, ahead of {@link #terms}. */
@@ -65,7 +63,7 @@ public final class BookingFacts {
                 .filter(id -> !terms.containsKey(id))
                 .collect(Collectors.toSet());
         if (!ids.isEmpty()) {
-            Map<UUID, BookingTerms> found = InternalRepositories.of(tx).terms().findAll(ids);
+            Map<UUID, BookingTerms> found = tx.terms().findAll(ids);
             ids.forEach(id -> terms.put(id, found.getOrDefault(id, BookingTerms.NONE)));
         }
     }
@@ -83,7 +81,7 @@ public final class BookingFacts {
                 .filter(id -> !releasedStarts.containsKey(id))
                 .toList();
         if (!ids.isEmpty()) {
-            Map<UUID, Instant> found = InternalRepositories.of(tx).terms().releasedStarts(ids);
+            Map<UUID, Instant> found = tx.terms().releasedStarts(ids);
             ids.forEach(id -> releasedStarts.put(id, Optional.ofNullable(found.get(id))));
         }
     }
@@ -94,13 +92,13 @@ public final class BookingFacts {
     }
 
     public void mark(UUID bookingId, Mark mark) {
-        InternalRepositories.of(tx).terms().mark(bookingId, mark);
+        tx.terms().mark(bookingId, mark);
         terms.remove(bookingId);
     }
 
     public void unmark(UUID bookingId, Mark mark) {
         if (terms(bookingId).has(mark)) {
-            InternalRepositories.of(tx).terms().unmark(bookingId, mark);
+            tx.terms().unmark(bookingId, mark);
             terms.remove(bookingId);
         }
     }
@@ -115,7 +113,7 @@ public final class BookingFacts {
     }
 
     public List<Member> subscribers(NotificationTopic topic) {
-        return subscribers.computeIfAbsent(topic, StudioRepositories.of(tx).subscriptions()::subscribers);
+        return subscribers.computeIfAbsent(topic, tx.subscriptions()::subscribers);
     }
 
     /** Reads what is taken during a slot and its break. That includes the substitutes, so it also updates {@link #teacher}. */
@@ -135,8 +133,7 @@ public final class BookingFacts {
             return "";
         }
         return teachers.computeIfAbsent(new Session(resource.id(), slot.start()), session -> {
-            List<Substitution> substitutions =
-                    StudioRepositories.of(tx).substitutions().during(slot);
+            List<Substitution> substitutions = tx.substitutions().during(slot);
             return new SharedSchedule(List.of(), Map.of(), substitutions).teacherAt(resource, slot.start());
         });
     }
@@ -148,7 +145,7 @@ public final class BookingFacts {
                 .collect(Collectors.toSet());
         return ids.isEmpty()
                 ? List.of()
-                : StudioRepositories.of(tx).passes().of(bookings.getFirst().memberId()).stream()
+                : tx.passes().of(bookings.getFirst().memberId()).stream()
                         .filter(pass -> ids.contains(pass.id()))
                         .toList();
     }
@@ -198,7 +195,7 @@ public final class BookingFacts {
     /** Returns the ids of the dates of a series that have had an email of their own. */
     public Set<UUID> emailedSeparately(List<Booking> dates) {
         List<UUID> ids = dates.stream().map(Booking::id).toList();
-        return InternalRepositories.of(tx).terms().marked(ids, Mark.EMAILED_SEPARATELY);
+        return tx.terms().marked(ids, Mark.EMAILED_SEPARATELY);
     }
 
     /** Returns the current form of the calendar entries that earlier emails added. The summary of a series added none. */

@@ -6,11 +6,9 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.CalledOff;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,12 +48,11 @@ public record BookingView(ChangePolicy policy, String teacher, Optional<CalledOf
         }
         Function<UUID, Resource> resources =
                 tx.resources().lookupOf(bookings.stream().map(Booking::resourceId));
-        Map<UUID, BookingTerms> terms = InternalRepositories.of(tx)
-                .terms()
-                .findAll(bookings.stream().map(Booking::id).toList());
+        Map<UUID, BookingTerms> terms =
+                tx.terms().findAll(bookings.stream().map(Booking::id).toList());
         List<Substitution> substitutions =
                 bookings.stream().map(Booking::resourceId).map(resources).anyMatch(BookingView::hasTeacher)
-                        ? StudioRepositories.of(tx).substitutions().during(span(bookings))
+                        ? tx.substitutions().during(span(bookings))
                         : List.of();
         SharedSchedule schedule = new SharedSchedule(List.of(), Map.of(), substitutions);
         List<BookingView> views = new ArrayList<>();

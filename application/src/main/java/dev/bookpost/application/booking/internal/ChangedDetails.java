@@ -5,7 +5,6 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.NoticeRepository.Edit;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
@@ -43,7 +42,7 @@ public final class ChangedDetails {
         mark(tx, zone, slot -> showsOtherTime(before, after, slot));
         boolean revised = differs(place) || differs(teacher) || !before.name().equals(after.name());
         if (revised) {
-            InternalRepositories.of(tx).schedules().revise(after.id());
+            tx.schedules().revise(after.id());
         }
         return revised;
     }
@@ -82,7 +81,7 @@ public final class ChangedDetails {
                 .filter(affected)
                 .map(Slot::start)
                 .toList();
-        InternalRepositories.of(tx).notices().markChanged(edit, starts);
+        tx.notices().markChanged(edit, starts);
     }
 
     private static String places(Resource resource) {

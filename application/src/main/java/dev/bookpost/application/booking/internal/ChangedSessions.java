@@ -6,8 +6,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.booking.TimeRules;
-import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import dev.bookpost.domain.studio.internal.SessionMatcher;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
@@ -66,7 +64,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
             return after;
         }
         Plan plan = plan();
-        InternalRepositories.of(tx).schedules().replaceSuccessors(after.id(), plan.successors());
+        tx.schedules().replaceSuccessors(after.id(), plan.successors());
         if (staysClass()) {
             SessionMatcher matcher = matcher();
             moveSubstitutes(tx, after, now, old -> newTimeOfSubstitute(old, matcher));
@@ -79,7 +77,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
         if (!staysClass()) {
             return new Plan(after, List.of());
         }
-        List<Successor> stored = InternalRepositories.of(tx).schedules().successors(after.id());
+        List<Successor> stored = tx.schedules().successors(after.id());
         if (!mayDiffer()) {
             return new Plan(after, stored);
         }
@@ -202,7 +200,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
      */
     public static void moveSubstitutes(
             Transaction tx, Resource resource, Instant now, Function<Slot, Optional<Slot>> target) {
-        SubstitutionRepository substitutions = StudioRepositories.of(tx).substitutions();
+        SubstitutionRepository substitutions = tx.substitutions();
         Map<Substitution, Slot> moving = new LinkedHashMap<>();
         for (Substitution change : substitutions.during(Slot.of(now, ChronoUnit.CENTURIES.getDuration()))) {
             if (change.resourceId().equals(resource.id())) {

@@ -9,7 +9,6 @@ import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import java.time.Instant;
@@ -31,7 +30,7 @@ public record ConfirmationLinks(Transaction tx, Instant now) {
     /** Returns a new link for this address. If it is a correction, the links to the first address end. */
     public Token issue(Member member, EmailAddress address) {
         if (isCorrection(member, address)) {
-            InternalRepositories.of(tx).accountLinks().revokeConfirmations(member, member.email());
+            tx.accountLinks().revokeConfirmations(member, member.email());
             tx.outbox().withdraw(MemberMails.WELCOME, member.id());
         }
         return tx.members().issue(member, Token.Purpose.CONFIRM, address.value(), now);
@@ -70,8 +69,7 @@ public record ConfirmationLinks(Transaction tx, Instant now) {
 
     private Optional<String> aboutWaitlist(Member member) {
         Texts texts = new Texts(member.locale());
-        return InternalRepositories.of(tx)
-                .waitlistRequests()
+        return tx.waitlistRequests()
                 .find(member.id())
                 .filter(request ->
                         !member.emailConfirmed() && request.slot().start().isAfter(now))

@@ -13,7 +13,6 @@ import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import java.time.Instant;
@@ -58,7 +57,7 @@ public record CurrentDetailsEmail(LockedBookings locks, Predicate<Member> waitsF
         } else {
             sendWithNews(booking, member);
         }
-        InternalRepositories.of(tx).calls().followLatestEmail(member.id(), booking.id());
+        tx.calls().followLatestEmail(member.id(), booking.id());
         new ReplacedEmails(tx, List.of(booking), now).settle();
     }
 

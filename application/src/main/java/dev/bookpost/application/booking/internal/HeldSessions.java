@@ -3,7 +3,6 @@ package dev.bookpost.application.booking.internal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import java.time.Instant;
 import java.util.HashMap;
@@ -39,9 +38,7 @@ public final class HeldSessions {
         if (!booking.state().isLive() || !isAtOldTime(booking, resource, now)) {
             return List.of();
         }
-        return successors
-                .computeIfAbsent(resource.id(), InternalRepositories.of(tx).schedules()::successors)
-                .stream()
+        return successors.computeIfAbsent(resource.id(), tx.schedules()::successors).stream()
                 .filter(next -> next.holdsSeatsFor(booking.slot().start(), resource))
                 .map(Successor::newStart)
                 .filter(start -> !resource.rules().isClosed(resource.sessionAt(start)))

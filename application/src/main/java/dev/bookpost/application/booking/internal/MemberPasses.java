@@ -6,7 +6,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.pass.PassRepository;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -67,7 +66,7 @@ public final class MemberPasses {
 
     private List<Pass> covering(UUID memberId, Resource resource, Slot slot) {
         if (passes == null) {
-            PassRepository stored = StudioRepositories.of(tx).passes();
+            PassRepository stored = tx.passes();
             passes = (memberIds.size() == 1 ? stored.of(memberId) : stored.ofAll(memberIds))
                     .stream().collect(Collectors.groupingBy(Pass::memberId));
         }

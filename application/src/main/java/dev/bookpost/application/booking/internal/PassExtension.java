@@ -7,7 +7,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
@@ -33,8 +32,7 @@ public record PassExtension(Transaction tx, Instant now) {
         for (Pass pass : new BookingFacts(tx).passes(List.of(booking))) {
             LocalDate lastDay = nextChance(booking.slot(), resource.rules());
             if (!pass.revoked() && pass.hasEnded(lastDay)) {
-                StudioRepositories.of(tx)
-                        .passLedger()
+                tx.passLedger()
                         .update(new Pass(
                                 pass.id(),
                                 pass.memberId(),

@@ -6,7 +6,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import dev.bookpost.domain.studio.internal.Workshop;
 import java.time.Duration;
@@ -71,7 +70,7 @@ public record SeatHolds(
     private static SeatHolds read(Transaction tx, Resource resource, Filter bookings, Instant now) {
         Map<Slot, Integer> booked = tx.bookings().countLiveByTime(bookings);
         Set<Instant> starts = booked.keySet().stream().map(Slot::start).collect(Collectors.toSet());
-        List<Successor> holds = InternalRepositories.of(tx).schedules().successors(resource.id()).stream()
+        List<Successor> holds = tx.schedules().successors(resource.id()).stream()
                 .filter(next ->
                         !next.cancelled() && starts.contains(next.oldStart()) && resource.hasSessionAt(next.newStart()))
                 .toList();

@@ -8,7 +8,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Call;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +37,6 @@ public record StoredCalls(Transaction tx, Instant now) {
             }
             return requireNonNull(resources.get(id)).isCalledOff(slot);
         };
-        return InternalRepositories.of(tx).calls().open(filter, urgency, isCalledOff, limit);
+        return tx.calls().open(filter, urgency, isCalledOff, limit);
     }
 }

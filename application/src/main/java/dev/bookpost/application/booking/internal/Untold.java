@@ -12,7 +12,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.NoticeRepository;
 import dev.bookpost.domain.studio.internal.NoticeRepository.BookedTime;
 import dev.bookpost.domain.studio.internal.NoticeRepository.Known;
@@ -92,11 +91,7 @@ public record Untold(Transaction tx, Instant now) {
 
     /** Like {@link #find}, but includes bookings without topics, such as those whose change was undone. */
     public List<News> compare(Filter filter) {
-        InternalRepositories repositories = InternalRepositories.of(tx);
-        if (repositories.areStandIns()) {
-            return List.of();
-        }
-        NoticeRepository notices = repositories.notices();
+        NoticeRepository notices = tx.notices();
         Map<Booking, Member> bookings = filter.memberId() == null
                 ? tx.bookings().liveAtAny(byResource(times(filter, Untold::mayHaveNews)))
                 : tx.bookings().withMembers(filter);
@@ -140,7 +135,7 @@ public record Untold(Transaction tx, Instant now) {
     }
 
     private List<BookedTime> times(Filter filter, BiPredicate<Resource, BookedTime> wanted) {
-        List<BookedTime> times = InternalRepositories.of(tx).notices().times(filter);
+        List<BookedTime> times = tx.notices().times(filter);
         Function<UUID, Resource> resources =
                 tx.resources().lookupOf(times.stream().map(BookedTime::resourceId));
         return times.stream()
@@ -179,7 +174,7 @@ public record Untold(Transaction tx, Instant now) {
                 known.changed(),
                 null,
                 0);
-        NoticeRepository notices = InternalRepositories.of(tx).notices();
+        NoticeRepository notices = tx.notices();
         if (!updated.equals(known)) {
             notices.save(news.booking(), updated);
         }

@@ -17,7 +17,6 @@ import dev.bookpost.domain.notice.internal.SummaryNotice;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -164,6 +163,6 @@ record BookingEmailRules(Transaction tx) implements ServiceEmails {
     @Override
     public void onCopied(Mail email, Set<UUID> earlierIds, UUID copyId) {
         UUID memberId = tx.bookings().find(email.reference()).orElseThrow().memberId();
-        InternalRepositories.of(tx).calls().followCopy(memberId, earlierIds, copyId);
+        tx.calls().followCopy(memberId, earlierIds, copyId);
     }
 }

@@ -9,7 +9,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.DeskTransactions;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.NullMarked;
 public record StaffOperations(Transactions transactions) implements DeskTransactions {
 
     @Override
-    public <R> R manage(Function<MailDesk, R> work) {
-        return transactions.call(tx -> work.apply(tx.mailDesk()));
+    public <R> R manage(Function<OperatorRepository, R> work) {
+        return transactions.call(tx -> work.apply(tx.emails()));
     }
 
     /** Runs the work with the member's permissions, and throws a {@link Refusal} if they do not suffice. */

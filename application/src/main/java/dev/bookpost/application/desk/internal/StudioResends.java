@@ -12,8 +12,8 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.notice.internal.DetailsNotice;
 import dev.bookpost.domain.notice.internal.SummaryNotice;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
 import java.util.Set;
@@ -41,8 +41,8 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
             .collect(Collectors.toUnmodifiableSet());
 
     @Override
-    public <R> R resending(BiFunction<MailDesk, ServiceEmails, R> work) {
-        return transactions.call(tx -> work.apply(tx.mailDesk(), new BookingEmailRules(tx)));
+    public <R> R resending(BiFunction<OperatorRepository, ServiceEmails, R> work) {
+        return transactions.call(tx -> work.apply(tx.emails(), new BookingEmailRules(tx)));
     }
 
     /** Returns the use case, with the studio's rules for its own emails. */

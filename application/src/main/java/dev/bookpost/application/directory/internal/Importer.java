@@ -13,8 +13,6 @@ import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
-import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -41,8 +39,7 @@ public record Importer(Transactions transactions, Clock clock) {
     public ImportPlan save(Member actor, ImportFile file, ImportChoices choices, boolean invite) {
         Access.toRunDesk(actor);
         return transactions.call(tx -> {
-            StudioRepositories repositories = StudioRepositories.of(tx);
-            DirectoryRepository directory = repositories.directory();
+            DirectoryRepository directory = tx.directory();
             if (!directory.lockForImport()) { // a second import must see the first one's members
                 tx.resources().lockStudio();
             }
@@ -52,7 +49,7 @@ public record Importer(Transactions transactions, Clock clock) {
             if (invite) {
                 inBatches(created.stream().filter(Member::hasEmail).toList(), batch -> invite(tx, batch));
             }
-            inBatches(plan.passes(), repositories.passes()::addAll);
+            inBatches(plan.passes(), tx.passes()::addAll);
             // Last, because these members cannot book while they are locked.
             lockUnchanged(tx, plan);
             List<Member> updated = plan.with(Status.UPDATED).stream()
@@ -65,12 +62,11 @@ public record Importer(Transactions transactions, Clock clock) {
     }
 
     private static ImportPlan plan(Transaction tx, Member actor, ImportFile file, ImportChoices choices) {
-        StudioRepositories repositories = StudioRepositories.of(tx);
-        List<Member> members = repositories.directory().all();
+        List<Member> members = tx.directory().all();
         ZoneId zone = tx.resources().studio().zone();
         return new ImportPlanner(
                         file, choices, actor.locale(), zone, tx.members().withPassword(members))
-                .plan(members, tx.resources().all(), repositories.passes()::ofAll);
+                .plan(members, tx.resources().all(), tx.passes()::ofAll);
     }
 
     private static void linkFamilies(Transaction tx, List<ImportPlan.Entry> entries) {
@@ -81,7 +77,7 @@ public record Importer(Transactions transactions, Clock clock) {
             }
         }
         if (!addresses.isEmpty()) {
-            InternalRepositories.of(tx).calls().addFamilyContacts(addresses);
+            tx.calls().addFamilyContacts(addresses);
         }
     }
 

@@ -16,7 +16,6 @@ import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.MemberRepository.Account;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -93,7 +92,7 @@ public record VerifiedMembers(Transactions transactions, Approvals approvals) {
     /** Revokes the existing access, because a stranger may have signed up with this address. */
     private static void revokeAccess(Transaction tx, Member member) {
         tx.members().removeTokensExcept(member); // A pending correction ends with its links.
-        InternalRepositories.of(tx).waitlistRequests().remove(member.id());
+        tx.waitlistRequests().remove(member.id());
         if (tx.members().find(member.email()).map(Account::passwordHash).isPresent()) {
             tx.members().revokePassword(member);
             // Without a password there is no correction, and this kind is a notice to an earlier address, which must

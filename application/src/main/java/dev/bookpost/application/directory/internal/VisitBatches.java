@@ -6,7 +6,6 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
@@ -19,9 +18,8 @@ public final class VisitBatches {
 
     /** Adds the members and resources to a batch of bookings. */
     public static Page<Visit> complete(Transaction tx, Page<Booking> page) {
-        Map<UUID, Member> members = StudioRepositories.of(tx)
-                .directory()
-                .byId(page.items().stream().map(Booking::memberId).toList());
+        Map<UUID, Member> members =
+                tx.directory().byId(page.items().stream().map(Booking::memberId).toList());
         Function<UUID, Resource> resources =
                 tx.resources().lookupOf(page.items().stream().map(Booking::resourceId));
         return page.map(

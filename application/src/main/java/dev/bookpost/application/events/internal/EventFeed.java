@@ -10,7 +10,6 @@ import dev.bookpost.domain.events.internal.EventRepository.Entry;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.events.internal.WebhookRepository;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,21 +87,10 @@ public record EventFeed(Transactions transactions, Clock clock) {
 
     /** Runs the work in a transaction of its own. */
     <R> R call(Function<EventRepository, R> work) {
-        return transactions.call(tx -> {
-            InternalRepositories repositories = InternalRepositories.of(tx);
-            if (repositories.areStandIns()) {
-                throw Refusal.notFound();
-            }
-            return work.apply(repositories.events());
-        });
+        return transactions.call(tx -> work.apply(tx.events()));
     }
 
     void updateWebhook(Consumer<WebhookRepository> work) {
-        transactions.run(tx -> {
-            InternalRepositories repositories = InternalRepositories.of(tx);
-            if (!repositories.areStandIns()) {
-                work.accept(repositories.events().webhook());
-            }
-        });
+        transactions.run(tx -> work.accept(tx.events().webhook()));
     }
 }

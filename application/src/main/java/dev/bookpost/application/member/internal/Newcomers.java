@@ -10,7 +10,6 @@ import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
 import java.time.Clock;
 import java.time.Duration;
@@ -79,13 +78,13 @@ public record Newcomers(Transactions transactions, Waitlists waitlists, Clock cl
             return Optional.empty();
         }
         return transactions
-                .call(tx -> InternalRepositories.of(tx).waitlistRequests().find(member.id()))
+                .call(tx -> tx.waitlistRequests().find(member.id()))
                 .filter(request -> request.slot().start().isAfter(clock.instant()));
     }
 
     /** Deletes the request of a member who has accepted or declined it. */
     public void dropWaitlistRequest(Member member) {
-        transactions.run(tx -> InternalRepositories.of(tx).waitlistRequests().remove(member.id()));
+        transactions.run(tx -> tx.waitlistRequests().remove(member.id()));
     }
 
     /** Puts a member who is now confirmed on the waitlist. Returns false if joining is refused. */

@@ -7,7 +7,6 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.CallRepository;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,15 +44,14 @@ public record Calls(Transactions transactions, Clock clock) {
                         .filter(news -> ids.contains(news.id()))
                         .forEach(untold::settle);
             }
-            InternalRepositories.of(tx).calls().close(memberId, ids);
+            tx.calls().close(memberId, ids);
         });
     }
 
     /** Whether an email about a change to a session that is near has been delayed. */
     public boolean isAnyDelayed(Member reader) {
         Access.toRead(reader);
-        return transactions.call(tx ->
-                InternalRepositories.of(tx).calls().isAnyDelayed(clock.instant().plus(Untold.LEAD)));
+        return transactions.call(tx -> tx.calls().isAnyDelayed(clock.instant().plus(Untold.LEAD)));
     }
 
     /** Returns, by member id, the relative at whose address each of these members was imported. */
@@ -61,20 +59,18 @@ public record Calls(Transactions transactions, Clock clock) {
         Access.toRead(reader);
         return memberIds.isEmpty()
                 ? Map.of()
-                : transactions.call(tx -> InternalRepositories.of(tx).calls().familyContacts(memberIds));
+                : transactions.call(tx -> tx.calls().familyContacts(memberIds));
     }
 
     /** Returns who is booked or waiting at the wanted times that have not ended, and has no working address. */
     public List<Member> withoutWorkingAddress(Member reader, Filter filter, Predicate<Slot> wanted) {
         Access.toRead(reader);
-        return transactions.call(tx -> InternalRepositories.of(tx)
-                .calls()
+        return transactions.call(tx -> tx.calls()
                 .withoutWorkingAddress(filter, wanted.and(slot -> slot.end().isAfter(clock.instant()))));
     }
 
     /** Call it every hour. */
     public void cleanUp() {
-        transactions.run(tx ->
-                InternalRepositories.of(tx).calls().cleanUp(clock.instant().minus(KEPT_AFTER_THE_END)));
+        transactions.run(tx -> tx.calls().cleanUp(clock.instant().minus(KEPT_AFTER_THE_END)));
     }
 }

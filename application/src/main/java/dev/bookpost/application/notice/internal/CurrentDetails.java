@@ -82,7 +82,7 @@ public record CurrentDetails(Transactions transactions, Approvals approvals, Clo
 
     private static Set<String> suppressedAmong(Transaction tx, List<EmailAddress> addresses) {
         return tx
-                .mailDesk()
+                .emails()
                 .internal()
                 .suppressions()
                 .among(addresses.stream().map(EmailAddress::value).toList())

@@ -1,10 +1,11 @@
 package dev.bookpost.application.outbox.internal;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProblemRepository;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.Impact;
 import dev.bookpost.domain.outbox.internal.replies.NoServer;
@@ -119,7 +120,7 @@ final class Drain {
         }
     }
 
-    private boolean isSending(MailDesk.Stats now) {
+    private boolean isSending(Stats now) {
         RelayState state = now.relay().state();
         boolean isBrief = isBriefFailure(now.relay());
         return (now.due() + now.sending() + now.published() > 0 || (now.pending() > 0 && (isBrief || hasJustFailed())))
@@ -135,7 +136,7 @@ final class Drain {
                 .orElse(false);
     }
 
-    private boolean isBriefFailure(MailDesk.Relay relay) {
+    private boolean isBriefFailure(Relay relay) {
         return MAY_BE_BRIEF.contains(relay.state())
                 && !NoServer.isReportedBy(relay)
                 && relay.since() != null
@@ -144,7 +145,7 @@ final class Drain {
                         .isBefore(relay.since().plus(BRIEF_FAILURE));
     }
 
-    private boolean isPartialFailure(MailDesk.Stats now) {
+    private boolean isPartialFailure(Stats now) {
         return store.readProblems(problems -> Impact.of(now, problems) != Impact.ALL_EMAILS)
                 .orElse(false);
     }

@@ -2,9 +2,9 @@ package dev.bookpost.application.outbox.internal;
 
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.runtime.BackgroundRead;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,7 +29,7 @@ public final class RuntimeHealth {
 
     private final WorkTracker work;
     private final InstantSource clock;
-    private final CachedStats<MailDesk.Stats> stats;
+    private final CachedStats<Stats> stats;
     private final CachedStats<DelayedEmails> delayed;
     private final CachedStats<List<ProviderStatus>> providers;
     private final StallWatch stalls = new StallWatch(this::looksStalled, System::nanoTime);
@@ -45,7 +45,7 @@ public final class RuntimeHealth {
         providers = new CachedStats<>(store::providers, System::nanoTime);
     }
 
-    private MailDesk.Stats wakingForDueEmails(MailDesk.Stats now) {
+    private Stats wakingForDueEmails(Stats now) {
         if (now.due() > 0 && !now.paused()) {
             work.onDueEmail();
         }
@@ -70,7 +70,7 @@ public final class RuntimeHealth {
     }
 
     /** Returns statistics that are at most two seconds old, or nothing while the store cannot be read. */
-    public Optional<MailDesk.Stats> stats() {
+    public Optional<Stats> stats() {
         return stats.get();
     }
 

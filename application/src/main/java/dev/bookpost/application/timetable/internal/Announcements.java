@@ -11,7 +11,6 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.NoticeRepository;
 import dev.bookpost.domain.studio.internal.NoticeRepository.BookedTime;
 import java.time.Clock;
@@ -150,7 +149,7 @@ public record Announcements(Transactions transactions, BookingLifecycle lifecycl
     }
 
     private static NoticeRepository notices(Transaction tx) {
-        return InternalRepositories.of(tx).notices();
+        return tx.notices();
     }
 
     private Untold untold(Transaction tx) {

@@ -9,7 +9,6 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.time.Instant;
@@ -157,6 +156,6 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
     }
 
     private WaitlistRepository waitlists() {
-        return StudioRepositories.of(locks.tx()).waitlists();
+        return locks.tx().waitlists();
     }
 }

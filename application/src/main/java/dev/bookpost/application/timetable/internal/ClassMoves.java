@@ -14,7 +14,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import dev.bookpost.domain.studio.internal.Workshop;
 import java.time.Clock;
@@ -147,7 +146,7 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
         }
         List<WeeklyTime> times = weeklyTimes(resource);
         return transactions.call(tx -> {
-            List<Successor> successors = InternalRepositories.of(tx).schedules().successors(resource.id());
+            List<Successor> successors = tx.schedules().successors(resource.id());
             return OffSchedule.times(tx, resource, clock.instant()).keySet().stream()
                     .map(Slot::start)
                     .distinct()

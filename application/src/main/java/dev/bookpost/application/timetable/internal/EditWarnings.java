@@ -11,7 +11,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
@@ -37,7 +36,7 @@ public record EditWarnings(Transactions transactions, Clock clock) {
         Instant now = clock.instant();
         Filter upcoming = new Filter(null, after.id(), null, now, null);
         return transactions.call(tx -> {
-            List<WaitlistEntry> entries = StudioRepositories.of(tx).waitlists().list(upcoming);
+            List<WaitlistEntry> entries = tx.waitlists().list(upcoming);
             ChangedSessions.Plan plan = new ChangedSessions(tx, before, after, now).plan();
             WaitlistTimes times = new WaitlistTimes(tx, entries, now);
             times.assume(after.id(), plan.successors());
@@ -127,8 +126,7 @@ public record EditWarnings(Transactions transactions, Clock clock) {
 
     public List<String> of(Studio after) {
         return transactions.call(tx -> {
-            List<WaitlistEntry> entries =
-                    StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, clock.instant(), null));
+            List<WaitlistEntry> entries = tx.waitlists().list(new Filter(null, null, null, clock.instant(), null));
             Function<UUID, Resource> resources =
                     tx.resources().lookupOf(entries.stream().map(WaitlistEntry::resourceId));
             long waiting = entries.stream()

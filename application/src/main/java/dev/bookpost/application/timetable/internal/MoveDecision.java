@@ -6,7 +6,6 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -32,8 +31,7 @@ import org.jspecify.annotations.NullMarked;
 record MoveDecision(
         Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves, List<Successor> successors, Instant now) {
     static MoveDecision of(Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves, Instant now) {
-        return new MoveDecision(
-                tx, resource, moves, InternalRepositories.of(tx).schedules().successors(resource.id()), now);
+        return new MoveDecision(tx, resource, moves, tx.schedules().successors(resource.id()), now);
     }
 
     /** Returns the decision to move only this time. */
@@ -192,8 +190,6 @@ record MoveDecision(
     }
 
     private void store(Stream<Successor> successors) {
-        InternalRepositories.of(tx)
-                .schedules()
-                .replaceSuccessors(resource.id(), successors.distinct().toList());
+        tx.schedules().replaceSuccessors(resource.id(), successors.distinct().toList());
     }
 }

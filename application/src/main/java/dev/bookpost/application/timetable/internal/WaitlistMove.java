@@ -5,8 +5,6 @@ import dev.bookpost.application.waitlist.internal.WaitlistTimes;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.time.Instant;
@@ -39,11 +37,11 @@ public record WaitlistMove(BookingLocks locks, WaitlistTimes times, Instant now)
 
     /** A member who has also joined the new session's waitlist keeps only her place from the old one. */
     private void move(WaitlistEntry entry, Resource resource, Slot session) {
-        WaitlistRepository waitlists = StudioRepositories.of(locks.tx()).waitlists();
+        WaitlistRepository waitlists = locks.tx().waitlists();
         waitlists.list(new Filter(null, resource.id(), entry.memberId(), session.start(), session.end())).stream()
                 .filter(other -> other.slot().start().equals(session.start()))
                 .forEach(other -> waitlists.remove(other.id()));
-        InternalRepositories.of(locks.tx()).schedules().moveWaitlistEntry(entry.id(), session);
+        locks.tx().schedules().moveWaitlistEntry(entry.id(), session);
         ClassMoveEmail email = new ClassMoveEmail();
         email.addWaiting(entry, session);
         email.send(locks, resource, locks.member(entry.memberId()), now);

@@ -10,7 +10,6 @@ import dev.bookpost.domain.member.MemberRepository;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.token.internal.ApiToken;
 import dev.bookpost.domain.token.internal.ApiTokenNotice;
@@ -52,10 +51,7 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
                     .isEmpty()) {
                 throw wrongPassword();
             }
-            if (InternalRepositories.of(tx).areStandIns()) {
-                throw Refusal.notFound();
-            }
-            ApiTokenRepository tokens = InternalRepositories.of(tx).apiTokens();
+            ApiTokenRepository tokens = tx.apiTokens();
             tokens.all().stream()
                     .filter(old -> !old.isValid(token.createdAt()))
                     .forEach(old -> tokens.remove(old.id()));
@@ -100,7 +96,7 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
     public Optional<Member> authenticate(String secret) {
         Instant now = clock.instant();
         return transactions.call(tx -> {
-            ApiTokenRepository tokens = InternalRepositories.of(tx).apiTokens();
+            ApiTokenRepository tokens = tx.apiTokens();
             Optional<ApiToken> found = tokens.find(Token.digest(secret)).filter(token -> token.isValid(now));
             found.filter(token -> token.lastUsedAt() == null
                             || !token.lastUsedAt().plus(USE_PRECISION).isAfter(now))
@@ -112,7 +108,7 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
     /** Returns the tokens that still work, oldest first. */
     public List<ApiToken> list(Member operator) {
         Access.toChange(operator);
-        return transactions.call(tx -> InternalRepositories.of(tx).apiTokens().all()).stream()
+        return transactions.call(tx -> tx.apiTokens().all()).stream()
                 .filter(token -> token.isValid(clock.instant()))
                 .toList();
     }
@@ -127,7 +123,7 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
 
     public void revoke(Member operator, UUID id) {
         Access.toChange(operator);
-        if (!transactions.call(tx -> InternalRepositories.of(tx).apiTokens().remove(id))) {
+        if (!transactions.call(tx -> tx.apiTokens().remove(id))) {
             throw Refusal.notFound();
         }
     }

@@ -6,7 +6,6 @@ import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.InternalRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.time.Instant;
@@ -82,9 +81,7 @@ public final class WaitlistTimes {
     }
 
     private List<Slot> replacements(Resource resource, Slot slot) {
-        return successors
-                .computeIfAbsent(resource.id(), InternalRepositories.of(tx).schedules()::successors)
-                .stream()
+        return successors.computeIfAbsent(resource.id(), tx.schedules()::successors).stream()
                 .filter(next -> next.holdsSeatsFor(slot.start(), resource))
                 .map(next -> resource.sessionAt(next.newStart()))
                 .toList();

@@ -2,7 +2,7 @@ package dev.bookpost.application.outbox.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.Stats;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -15,7 +15,7 @@ class CachedStatsTest {
 
     @Test
     void many_callers_cost_one_read_even_if_it_fails() {
-        CachedStats<MailDesk.Stats> stats = new CachedStats<>(
+        CachedStats<Stats> stats = new CachedStats<>(
                 () -> {
                     reads.incrementAndGet();
                     throw new IllegalStateException("The database is unavailable");

@@ -2,10 +2,11 @@ package dev.bookpost.application.outbox.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.replies.NoServer;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -19,8 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Drains one queued email during a failure that has just begun. A simulated second passes between two looks at the store. */
 class DrainTest {
     private static long secondsWaited(int due, RelayState state, String error) {
-        MailDesk.Relay relay = new MailDesk.Relay(state, Instant.EPOCH, error);
-        MailDesk.Stats stats = new MailDesk.Stats(1, due, 0, 0, 0, 0, false, relay, null);
+        Relay relay = new Relay(state, Instant.EPOCH, error);
+        Stats stats = new Stats(1, due, 0, 0, 0, 0, false, relay, null);
         AtomicLong second = new AtomicLong(-1);
         OutboxStore store = (OutboxStore) Proxy.newProxyInstance(
                 DrainTest.class.getClassLoader(),

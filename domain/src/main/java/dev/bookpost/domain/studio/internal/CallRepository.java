@@ -101,7 +101,7 @@ public interface CallRepository {
      */
     static void follow(Transaction tx, Member member, @Nullable UUID reference, List<Change> changes) {
         if (!changes.isEmpty()) {
-            InternalRepositories.of(tx).calls().add(member, reference, changes);
+            tx.calls().add(member, reference, changes);
         }
     }
 

@@ -3,7 +3,6 @@ package dev.bookpost.tests.events;
 import dev.bookpost.application.events.internal.EventFeed;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.events.internal.StudioEvent;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.booking.MovableClock;
@@ -36,7 +35,7 @@ abstract class EventsFixture {
 
     static String addEvent(Transaction tx) {
         StudioEvent event = StudioEvent.resourceUpdated(UUID.randomUUID(), CLOCK.now);
-        StudioRepositories.of(tx).addEvent(event);
+        tx.events().add(event);
         return event.id().toString();
     }
 

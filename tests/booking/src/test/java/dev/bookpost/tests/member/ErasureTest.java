@@ -40,13 +40,13 @@ class ErasureTest {
                 "update email_outbox set log = jsonb_build_array(jsonb_build_object('code', 450, 'text', ?::text)) where id = ?",
                 reply,
                 id);
-        STUDIO.transactions.run(tx -> tx.mailDesk()
+        STUDIO.transactions.run(tx -> tx.emails()
                 .discard(
                         List.of(id), UUID.randomUUID(), STUDIO.operator.member().email()));
     }
 
     private static void erase(String address) {
-        STUDIO.transactions.run(tx -> tx.mailDesk().erase(new EmailAddress(address)));
+        STUDIO.transactions.run(tx -> tx.emails().erase(new EmailAddress(address)));
     }
 
     private static void eraseOwnAccount(Client client) {
@@ -126,7 +126,7 @@ class ErasureTest {
                 "select 1 from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
 
         CompletableFuture<Boolean> bounce = STUDIO.transactions.call(tx -> {
-            tx.mailDesk().erase(new EmailAddress(address));
+            tx.emails().erase(new EmailAddress(address));
             CompletableFuture<Boolean> added =
                     CompletableFuture.supplyAsync(() -> bounces.add(id, BounceType.HARD, "5.1.1"));
             Eventually.until(() -> added.isDone() || !STUDIO.column(waiting).isEmpty());

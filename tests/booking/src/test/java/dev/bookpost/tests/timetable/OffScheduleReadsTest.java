@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.timetable.internal.OffSchedule;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.persistence.booking.JooqBookingRepository;
+import dev.bookpost.persistence.JooqTransaction;
 import dev.bookpost.tests.booking.TestStudio;
 import java.util.UUID;
 import org.jooq.DSLContext;
@@ -37,7 +37,7 @@ class OffScheduleReadsTest {
         STUDIO.db.transaction(configuration -> {
             DSLContext db = configuration.dsl();
             long before = rowsRead(db);
-            Transaction tx = new Transaction(null, null, new JooqBookingRepository(db), null, null);
+            Transaction tx = new JooqTransaction(db, null);
             assertThat(OffSchedule.visits(tx, resource, TestStudio.NOW).toList())
                     .hasSize(BOOKINGS);
             assertThat(rowsRead(db) - before).isLessThan(5L * BOOKINGS);

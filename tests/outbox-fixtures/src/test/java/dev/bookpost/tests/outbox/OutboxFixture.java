@@ -8,11 +8,11 @@ import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherClock;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Outbox;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
@@ -186,7 +186,7 @@ public abstract class OutboxFixture {
         assertThat(provider.recipients()).hasSize(emails).doesNotHaveDuplicates();
     }
 
-    protected MailDesk.Overview overview() {
+    protected OperatorRepository.Overview overview() {
         return newStore().manage(desk -> desk.overview(Instant.EPOCH));
     }
 

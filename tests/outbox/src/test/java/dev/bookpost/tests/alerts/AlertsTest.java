@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.AlertOperatorUseCase;
 import dev.bookpost.domain.outbox.AlertChannel;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.RelayState;
@@ -62,7 +62,7 @@ class AlertsTest extends OutboxFixture {
     }
 
     /** Ignores the test's clock, which runs ahead of the database's. */
-    private MailDesk.Overview read() {
+    private OperatorRepository.Overview read() {
         if (databaseIsDown) {
             throw new IllegalStateException("unavailable");
         }

@@ -2,7 +2,7 @@ package dev.bookpost.tests.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.MockEndpoint;
@@ -115,7 +115,7 @@ class ChecklistOutageTest extends SpringHost {
         provider.script = (stage, argument) -> null;
         application.start();
         Eventually.until(() -> {
-            MailDesk.Stats stats = application.stats();
+            Stats stats = application.stats();
             return stats.due() + stats.sending() == 0;
         });
     }

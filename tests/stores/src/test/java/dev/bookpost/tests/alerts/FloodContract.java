@@ -12,8 +12,8 @@ import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.AlertRepository;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reason;
@@ -162,7 +162,8 @@ public abstract class FloodContract extends PageTextsContract {
         outbox.sendDue();
         Operations command = new Operations((OperatorStore) database.store, new Operator("shell", true, true));
 
-        assertThat(new DeadBatches(new MailDesk.DeadFilter(MailDesk.Filter.ANY, ids, null, null), null)
+        assertThat(new DeadBatches(
+                                new OperatorRepository.DeadFilter(OperatorRepository.Filter.ANY, ids, null, null), null)
                         .requeue(command, false, 3)
                         .done())
                 .isZero();

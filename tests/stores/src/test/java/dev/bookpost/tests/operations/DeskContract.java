@@ -15,16 +15,18 @@ import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.Act;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
-import dev.bookpost.domain.outbox.MailDesk.DeadGroup;
-import dev.bookpost.domain.outbox.MailDesk.Filter;
-import dev.bookpost.domain.outbox.MailDesk.Minute;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.Act;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadGroup;
+import dev.bookpost.domain.outbox.OperatorRepository.Filter;
+import dev.bookpost.domain.outbox.OperatorRepository.Minute;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.testkit.OutboxContract;
@@ -53,7 +55,7 @@ abstract class DeskContract extends StoreFixture {
     private static final String OPERATOR = "운영자";
     private static final DeadFilter ANY_DEAD = new DeadFilter(Filter.ANY, null, null, null);
 
-    <R> R desk(Function<MailDesk, R> work) {
+    <R> R desk(Function<OperatorRepository, R> work) {
         return ((OperatorStore) database.store).manage(work);
     }
 
@@ -130,7 +132,7 @@ abstract class DeskContract extends StoreFixture {
         report(dispatcher, RelayState.UNREACHABLE);
         database.store.call(
                 tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 2.5, 1)));
-        MailDesk.Relay unreachable = outbox.stats().relay();
+        Relay unreachable = outbox.stats().relay();
         assertThat(unreachable.state()).isEqualTo(RelayState.UNREACHABLE);
         assertThat(unreachable.lastError()).isEqualTo("535 wrong password");
         assertThat(operations().status().overview(Instant.EPOCH).delivery())
@@ -182,7 +184,7 @@ abstract class DeskContract extends StoreFixture {
         commit(welcome(ANN));
         commit(welcome(ANN).dueAt(Instant.parse("2999-01-01T00:00:00Z")));
 
-        MailDesk.Overview overview = operations().status().overview(Instant.EPOCH);
+        OperatorRepository.Overview overview = operations().status().overview(Instant.EPOCH);
 
         assertThat(overview.stats())
                 .usingRecursiveComparison()
@@ -193,8 +195,8 @@ abstract class DeskContract extends StoreFixture {
         assertThat(overview.lastHour().stream().mapToInt(Minute::sent).sum()).isEqualTo(3);
         assertThat(overview.lastHour().stream().mapToInt(Minute::waiting).sum()).isOne();
         assertThat(overview.lastHour())
-                .allMatch(minute ->
-                        minute.at().toEpochMilli() % 60_000 == 0 && !minute.at().isAfter(desk(MailDesk::now)));
+                .allMatch(minute -> minute.at().toEpochMilli() % 60_000 == 0
+                        && !minute.at().isAfter(desk(OperatorRepository::now)));
         assertThat(overview.dead())
                 .extracting(DeadGroup::reason, DeadGroup::mails, DeadGroup::reply)
                 .containsExactly(tuple(Reason.REFUSED, 3, "550 no"), tuple(Reason.LOST, 1, "lost"));
@@ -261,7 +263,7 @@ abstract class DeskContract extends StoreFixture {
                         ActionResult.NOT_FOUND);
         assertThat(outbox.tryDiscard(later)).isEqualTo(ActionResult.WRONG_STATE);
         assertThat(outbox.suppressions(null, 10).items())
-                .extracting(MailDesk.Suppression::address, MailDesk.Suppression::mailId)
+                .extracting(Suppression::address, Suppression::mailId)
                 .containsExactly(tuple(BOB, suppressed));
 
         assertThat(outbox.requeueAll(EmailFilter.all(), null, true))

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Delivery;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.testkit.OutboxContract;
@@ -40,14 +40,14 @@ public abstract class IncidentContract extends StoreFixture {
                 .isEqualTo(303);
     }
 
-    private List<MailDesk.Suppression> suppressions() {
+    private List<Suppression> suppressions() {
         return ((OperatorStore) database.store)
                 .manage(desk -> desk.suppressions(new Page.Request(null, 100)))
                 .items();
     }
 
     private List<String> blocked() {
-        return suppressions().stream().map(MailDesk.Suppression::address).toList();
+        return suppressions().stream().map(Suppression::address).toList();
     }
 
     private UUID refusedAndExpired(String address) {

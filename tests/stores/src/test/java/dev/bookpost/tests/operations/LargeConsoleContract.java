@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BulkResult;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.Losses;
@@ -311,7 +311,7 @@ public abstract class LargeConsoleContract extends StoreFixture {
                     }
                     return store.manage(desk -> {
                         long before = database.reads(desk);
-                        Object result = ((Function<MailDesk, Object>) arguments[0]).apply(desk);
+                        Object result = ((Function<OperatorRepository, Object>) arguments[0]).apply(desk);
                         reads.addAndGet(database.reads(desk) - before);
                         return result;
                     });

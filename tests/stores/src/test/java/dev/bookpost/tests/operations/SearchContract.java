@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -168,13 +168,13 @@ abstract class SearchContract extends DeskContract {
     @Test
     void a_desk_that_was_written_for_an_earlier_release_answers_the_new_queries() {
         List<UUID> ids = Stream.generate(() -> commit(welcome(ANN))).limit(4).toList();
-        EmailQuery query = EmailQuery.of(MailDesk.Filter.ANY)
+        EmailQuery query = EmailQuery.of(OperatorRepository.Filter.ANY)
                 .enqueuedBefore(status(ids.get(2)).enqueuedAt());
 
         desk(real -> {
-            MailDesk earlier = (MailDesk) Proxy.newProxyInstance(
+            OperatorRepository earlier = (OperatorRepository) Proxy.newProxyInstance(
                     getClass().getClassLoader(),
-                    new Class<?>[] {MailDesk.class},
+                    new Class<?>[] {OperatorRepository.class},
                     (proxy, method, arguments) -> method.isDefault()
                             ? InvocationHandler.invokeDefault(proxy, method, arguments)
                             : method.invoke(real, arguments));

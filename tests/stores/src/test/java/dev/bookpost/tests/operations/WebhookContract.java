@@ -7,8 +7,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.AlertOperatorUseCase;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
@@ -93,7 +93,7 @@ abstract class WebhookContract extends StoreFixture {
 
     private List<String> suppressed() {
         return outbox.suppressions(null, 100).items().stream()
-                .map(MailDesk.Suppression::address)
+                .map(Suppression::address)
                 .toList();
     }
 

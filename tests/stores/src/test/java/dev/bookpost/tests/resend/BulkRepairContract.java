@@ -6,8 +6,8 @@ import dev.bookpost.application.outbox.internal.operations.BulkCursor;
 import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
@@ -180,11 +180,13 @@ abstract class BulkRepairContract extends OpenLossContract {
     @Test
     void the_desk_does_not_count_a_replaced_copy_as_requeueable() {
         replacedCopy();
-        MailDesk.DeadFilter all = new MailDesk.DeadFilter(MailDesk.Filter.ANY, null, null, null);
+        OperatorRepository.DeadFilter all =
+                new OperatorRepository.DeadFilter(OperatorRepository.Filter.ANY, null, null, null);
 
-        MailDesk.DeadCount count = ((OperatorStore) database.store).manage(desk -> desk.countDead(all));
+        OperatorRepository.DeadCount count = ((OperatorStore) database.store).manage(desk -> desk.countDead(all));
 
-        assertThat(count).isEqualTo(new MailDesk.DeadCount(1, Map.of(MailDesk.Objection.SUPERSEDED, 1)));
+        assertThat(count)
+                .isEqualTo(new OperatorRepository.DeadCount(1, Map.of(OperatorRepository.Objection.SUPERSEDED, 1)));
     }
 
     @Test

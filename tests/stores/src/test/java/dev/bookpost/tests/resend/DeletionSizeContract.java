@@ -12,7 +12,7 @@ import dev.bookpost.application.outbox.internal.resend.LossReport;
 import dev.bookpost.application.outbox.internal.resend.LossSelection;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
@@ -85,7 +85,7 @@ public abstract class DeletionSizeContract extends StoreFixture {
         enqueueLarge();
         database.giveUpAll();
 
-        new DeadBatches(new MailDesk.DeadFilter(MailDesk.Filter.ANY, null, null, null), null)
+        new DeadBatches(new OperatorRepository.DeadFilter(OperatorRepository.Filter.ANY, null, null, null), null)
                 .discard(new Operations(watched(), new Operator("ann", true, true)), false, EMAILS);
 
         assertAllDeletedInPortions();
@@ -114,7 +114,8 @@ public abstract class DeletionSizeContract extends StoreFixture {
         }
         outbox.sendDue();
         database.bounceAllSent();
-        LossSelection all = new LossSelection(EmailQuery.of(MailDesk.Filter.ANY), null, LossFilter.ANY, Instant.MAX);
+        LossSelection all =
+                new LossSelection(EmailQuery.of(OperatorRepository.Filter.ANY), null, LossFilter.ANY, Instant.MAX);
 
         LossReport report = ResendEmailsUseCase.of(
                         new Operations(watched(), new Operator("ann", true, true)), (mail, part) -> Optional.empty())

@@ -7,7 +7,7 @@ import dev.bookpost.application.outbox.internal.resend.LossFilter;
 import dev.bookpost.application.outbox.internal.resend.LossSelection;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.outbox.OutboxConsole;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Resend all, under Undelivered, on every database. */
 abstract class ResendAllContract extends CopyContract {
     static final LossSelection ALL =
-            new LossSelection(EmailQuery.of(MailDesk.Filter.ANY), null, LossFilter.ANY, Instant.MAX);
+            new LossSelection(EmailQuery.of(OperatorRepository.Filter.ANY), null, LossFilter.ANY, Instant.MAX);
 
     private String resendAll(String filter) {
         return confirm(console.page("/resend?" + filter));

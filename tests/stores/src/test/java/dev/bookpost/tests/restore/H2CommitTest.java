@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import dev.bookpost.outbox.MailOutbox;
@@ -115,7 +115,7 @@ class H2CommitTest {
         assertThat(seen).isEqualTo(MailState.SENT);
     }
 
-    private MailState state(MailDesk desk) {
+    private MailState state(OperatorRepository desk) {
         return desk.find(email).orElseThrow().state();
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.domain.outbox.LibraryStore;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
@@ -365,7 +365,7 @@ abstract class GuestContract extends StoreFixture {
             IdleEmails.insert(one, "SENT", 2_000);
             String kind =
                     Jdbc.query(one, "select kind from bookpost_email limit 1").getFirst();
-            MailDesk.Filter filter = new MailDesk.Filter(kind, null, null, null);
+            OperatorRepository.Filter filter = new OperatorRepository.Filter(kind, null, null, null);
             MysqlOutboxStore store = StoreUnderTest.mysqlStore(one, JDBCUtils.dialect(database.url));
             long before = rowsRead(one);
 

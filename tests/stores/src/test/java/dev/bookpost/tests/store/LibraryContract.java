@@ -12,13 +12,14 @@ import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.outbox.JdbcMailOutbox;
@@ -367,7 +368,7 @@ abstract class LibraryContract extends SuppressionContract implements RequeueCon
         assertThat(outbox.sendDue()).isZero();
         OutboxActivity activity = database.store.activitySince(Instant.EPOCH);
         assertThat(List.of(activity.stats(), outbox.stats()))
-                .extracting(MailDesk.Stats::pending, MailDesk.Stats::due, MailDesk.Stats::dead, MailDesk.Stats::paused)
+                .extracting(Stats::pending, Stats::due, Stats::dead, Stats::paused)
                 .containsOnly(tuple(2, 1, 1, true));
         assertThat(List.of(activity.stats().oldestDueSeconds(), activity.oldestWaitingSeconds()))
                 .allMatch(seconds -> seconds >= 600 && seconds < 1_200);
@@ -388,7 +389,7 @@ abstract class LibraryContract extends SuppressionContract implements RequeueCon
         Instant retryAt = database.store.call(tx -> tx.report(failing, RelayState.UNREACHABLE, TEXT));
         database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
 
-        assertThat(outbox.stats().relay()).isEqualTo(new MailDesk.Relay(RelayState.UNREACHABLE, since, TEXT));
+        assertThat(outbox.stats().relay()).isEqualTo(new Relay(RelayState.UNREACHABLE, since, TEXT));
         assertThat(since).isAfter(reachable);
         assertThat(retryAt).isNotNull();
     }

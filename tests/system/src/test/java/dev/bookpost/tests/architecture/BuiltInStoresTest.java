@@ -23,7 +23,7 @@ class BuiltInStoresTest {
     @CsvSource({
         "JooqOutboxStore, MysqlOutboxStore",
         "JooqOutboxRepository, MysqlOutboxRepository",
-        "JooqMailDesk, MysqlMailDesk",
+        "JooqOperatorRepository, MysqlOperatorRepository",
         "JooqProblems, MysqlProblems",
         "JooqWaits, MysqlWaits",
         "JooqDeliveries, MysqlDeliveries",

@@ -18,7 +18,7 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.LibraryStore;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
@@ -128,7 +128,7 @@ class PagesAndRoutesTest {
 
     static class OpensThroughUseCase {
         Object show(StaffOperations operations) {
-            return operations.manage(MailDesk::stats);
+            return operations.manage(OperatorRepository::stats);
         }
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.bookpost.domain.outbox.CapturedMessage;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
@@ -42,7 +42,7 @@ public abstract class ReleasedLibraryContract extends ReleasedLossesContract {
             assertThat(emails).hasSizeGreaterThan(15).allSatisfy(email -> assertStored(outbox, email));
             if (format >= 5) {
                 assertThat(outbox.suppressions(null, 10).items())
-                        .extracting(MailDesk.Suppression::address)
+                        .extracting(Suppression::address)
                         .containsExactlyInAnyOrderElementsOf(settings.path("suppressed")
                                 .valueStream()
                                 .map(JsonNode::asText)

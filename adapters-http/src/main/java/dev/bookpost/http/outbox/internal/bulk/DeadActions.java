@@ -7,7 +7,7 @@ import dev.bookpost.application.outbox.internal.operations.DeadBatches.LeftOut;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Requeues or discards many dead emails. */
 record DeadActions(BulkForm form) {
 
-    private static final int MOST_GROUPED = MailDesk.MOST_COUNTED - 1;
+    private static final int MOST_GROUPED = OperatorRepository.MOST_COUNTED - 1;
 
     ConsoleResponse ask() {
         Visit visit = form.visit();
@@ -183,7 +183,7 @@ record DeadActions(BulkForm form) {
 
     private DeadBatches select(EmailQuery query, @Nullable Instant deadBefore, LeftOut leftOut) {
         return new DeadBatches(
-                new MailDesk.DeadFilter(query.filter(), query.ids(), query.reason(), deadBefore),
+                new OperatorRepository.DeadFilter(query.filter(), query.ids(), query.reason(), deadBefore),
                 leavesOutRestored() ? RestoreFilter.OTHERS : Search.restored(form.visit()),
                 query.before(),
                 form.isPicked(),

@@ -9,10 +9,10 @@ import dev.bookpost.application.outbox.internal.resend.ResendInfo;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.replies.Captures;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
@@ -43,12 +43,12 @@ public record EmailPage(
         EmailStatus email,
         @Nullable String name,
         @Nullable String subject,
-        MailDesk.@Nullable Change latestAct,
+        OperatorRepository.@Nullable Change latestAct,
         boolean hidesContents,
         ResendInfo resend,
         @Nullable MessageFacts message,
         @Nullable SuppressedAddress suppression,
-        MailDesk.@Nullable Objection objection) {
+        OperatorRepository.@Nullable Objection objection) {
 
     /** Taking a message apart needs several times its size. */
     private static final int MAX_LISTED_BYTES = 8 * 1024 * 1024;
@@ -75,7 +75,11 @@ public record EmailPage(
                                 .or(() -> contents.filter(MessageContent::isPayloadOf)
                                         .flatMap(preview::subjectOf))
                                 .orElse(null),
-                        operations.log().latestAct(id).map(MailDesk.Change::of).orElse(null),
+                        operations
+                                .log()
+                                .latestAct(id)
+                                .map(OperatorRepository.Change::of)
+                                .orElse(null),
                         hidesContents,
                         resend,
                         contents.filter(whole -> whole.contents().length() <= MAX_LISTED_BYTES)
@@ -184,7 +188,7 @@ public record EmailPage(
             return Optional.empty();
         }
         boolean isSimpleToUnblock = suppression == null || !(suppression.isListed() || suppression.hasComplained());
-        if (objection == MailDesk.Objection.SUPPRESSED && isSimpleToUnblock) {
+        if (objection == OperatorRepository.Objection.SUPPRESSED && isSimpleToUnblock) {
             return Optional.of("lift");
         }
         return objection == null ? Optional.of("requeue") : Optional.empty();

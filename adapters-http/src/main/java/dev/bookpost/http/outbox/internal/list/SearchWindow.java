@@ -2,8 +2,8 @@ package dev.bookpost.http.outbox.internal.list;
 
 import dev.bookpost.application.outbox.internal.operations.Tab;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.http.outbox.internal.visit.LossSearch;
 import dev.bookpost.http.outbox.internal.visit.Search;
 import dev.bookpost.http.outbox.internal.visit.SearchText;
@@ -55,7 +55,8 @@ final class SearchWindow {
     }
 
     private static boolean isMany(Visit visit, EmailQuery query) {
-        return visit.operations().emails().count(query, MailDesk.MOST_COUNTED) == MailDesk.MOST_COUNTED;
+        return visit.operations().emails().count(query, OperatorRepository.MOST_COUNTED)
+                == OperatorRepository.MOST_COUNTED;
     }
 
     private static boolean isByLoss(Visit visit) {

@@ -1,8 +1,9 @@
 package dev.bookpost.http.outbox.internal.overview;
 
 import dev.bookpost.application.outbox.internal.operations.Operations;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.health.Headline;
 import dev.bookpost.domain.outbox.internal.health.Impact;
@@ -41,7 +42,7 @@ record FlowPanel(Visit visit, Overviews.Figures figures, MailFlow flow) implemen
     private static boolean wasJustResumed(Operations operations) {
         Instant since = operations.now().minus(Duration.ofMinutes(1));
         return operations.log().changes().stream()
-                .anyMatch(change -> change.kind().equals(MailDesk.Act.Kind.RESUMED.name())
+                .anyMatch(change -> change.kind().equals(OperatorRepository.Act.Kind.RESUMED.name())
                         && change.at().isAfter(since));
     }
 
@@ -76,7 +77,7 @@ record FlowPanel(Visit visit, Overviews.Figures figures, MailFlow flow) implemen
 
     @Override
     public String headline() {
-        MailDesk.Overview now = figures.now();
+        OperatorRepository.Overview now = figures.now();
         Instant since = now.stats().relay().since();
         Words words = visit.words();
         return stoppingProblem()
@@ -151,7 +152,7 @@ record FlowPanel(Visit visit, Overviews.Figures figures, MailFlow flow) implemen
     /** While the server is reachable, its last error concerns some earlier email. */
     @Override
     public boolean showsLastError() {
-        MailDesk.Relay relay = figures.now().stats().relay();
+        Relay relay = figures.now().stats().relay();
         return relay.lastError() != null
                 && relay.state() != RelayState.REACHABLE
                 && flow != MailFlow.PAUSED

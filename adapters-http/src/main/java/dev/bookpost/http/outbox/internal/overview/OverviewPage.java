@@ -1,8 +1,9 @@
 package dev.bookpost.http.outbox.internal.overview;
 
 import dev.bookpost.application.outbox.internal.console.OwnProcess;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
 import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
 import dev.bookpost.http.outbox.internal.visit.Visit;
@@ -16,11 +17,12 @@ import java.util.Optional;
  *
  * @param acts none when the page only refreshes itself
  */
-public record OverviewPage(Visit visit, Overviews.Figures figures, StatePanel panel, List<MailDesk.Change> acts) {
+public record OverviewPage(
+        Visit visit, Overviews.Figures figures, StatePanel panel, List<OperatorRepository.Change> acts) {
 
     public static ConsoleResponse show(Visit visit, Overviews overviews) {
         Overviews.Figures figures = overviews.of(visit);
-        List<MailDesk.Change> acts =
+        List<OperatorRepository.Change> acts =
                 visit.isRefresh() ? List.of() : visit.operations().log().changes();
         return visit.livePage(
                 "overview",
@@ -81,10 +83,10 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, StatePanel pa
 
     /** Whether the Waiting tab has more emails than are waiting now. */
     public boolean hasScheduled() {
-        MailDesk.Stats stats = figures.now().stats();
+        Stats stats = figures.now().stats();
         return stats.pending() + stats.sending() + stats.published()
                         > figures.now().waiting()
-                && figures.now().waiting() < MailDesk.MOST_COUNTED;
+                && figures.now().waiting() < OperatorRepository.MOST_COUNTED;
     }
 
     /** Whether sending is paused, although the headline is about something worse. */
@@ -106,10 +108,10 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, StatePanel pa
 
     /** Returns when the queue will be empty, and whether sends are waiting for slow replies. */
     public List<String> notes() {
-        MailDesk.Overview now = figures.now();
+        OperatorRepository.Overview now = figures.now();
         List<String> notes = new ArrayList<>();
         if (panel.showsEstimate()) {
-            String key = now.waiting() < MailDesk.MOST_COUNTED ? "console.estimate" : "console.estimate.more";
+            String key = now.waiting() < OperatorRepository.MOST_COUNTED ? "console.estimate" : "console.estimate.more";
             now.delivery()
                     .timeToSend(now.waiting())
                     .ifPresent(time -> notes.add(visit.text(key, visit.words().duration((int) time.toSeconds()))));

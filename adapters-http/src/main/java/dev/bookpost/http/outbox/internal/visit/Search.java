@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.application.outbox.internal.operations.Tab;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;

@@ -2,7 +2,7 @@ package dev.bookpost.http.outbox.internal.visit;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import java.util.List;
@@ -72,7 +72,7 @@ public record SearchText(
     private boolean findsAny(Visit visit) {
         return visit.operations()
                         .emails()
-                        .count(EmailQuery.of(new MailDesk.Filter(null, recipients, reference, null)), 1)
+                        .count(EmailQuery.of(new OperatorRepository.Filter(null, recipients, reference, null)), 1)
                 > 0;
     }
 

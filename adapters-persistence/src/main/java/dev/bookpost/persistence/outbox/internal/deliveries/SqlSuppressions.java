@@ -6,10 +6,11 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.replies.Captures;
@@ -94,7 +95,7 @@ public abstract class SqlSuppressions implements SuppressionRepository {
         return columns.recipient().eq(recipient).and(columns.onlyRefused().isTrue());
     }
 
-    /** Implements {@link MailDesk#liftSuppression}. */
+    /** Implements {@link OperatorRepository#liftSuppression}. */
     public boolean liftOne(String address) {
         return db.deleteFrom(table).where(columns.recipient().eq(address)).execute() > 0;
     }
@@ -114,19 +115,19 @@ public abstract class SqlSuppressions implements SuppressionRepository {
                 .fetch(columns.recipient());
     }
 
-    /** Implements {@link MailDesk#suppressions}. */
-    public Page<MailDesk.Suppression> list(Page.Request page) {
-        List<MailDesk.Suppression> rows = db.select(
+    /** Implements {@link OperatorRepository#suppressions}. */
+    public Page<Suppression> list(Page.Request page) {
+        List<Suppression> rows = db.select(
                         columns.recipient(), columns.reply(), columns.suppressedAt(), columns.emailId())
                 .from(table)
                 .where(isOn(page))
                 .orderBy(columns.recipient())
                 .limit(page.limit() + 1)
-                .fetch(row -> new MailDesk.Suppression(row.value1(), row.value2(), row.value3(), row.value4()));
-        return Page.of(rows, page, MailDesk.Suppression::address);
+                .fetch(row -> new Suppression(row.value1(), row.value2(), row.value3(), row.value4()));
+        return Page.of(rows, page, Suppression::address);
     }
 
-    /** Implements {@link MailDesk#searchSuppressed}. */
+    /** Implements {@link OperatorRepository#searchSuppressed}. */
     public Page<SuppressedAddress> search(String text, Page.Request page) {
         Condition matches =
                 text.isEmpty() ? DSL.noCondition() : columns.recipient().contains(text);
@@ -159,7 +160,7 @@ public abstract class SqlSuppressions implements SuppressionRepository {
                 .fetch(Records.mapping(
                         (address, reply, at, emailId, isOnlyRefused, isListed, wasNotSent, hasComplained) ->
                                 new SuppressedAddress(
-                                        new MailDesk.Suppression(address, reply, at, emailId),
+                                        new Suppression(address, reply, at, emailId),
                                         sourceOf(reply, isOnlyRefused, isListed, wasNotSent),
                                         isListed || wasNotSent,
                                         hasComplained)));

@@ -3,8 +3,8 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.ACT;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.Act;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.records.ActRecord;
 import java.util.List;
@@ -60,12 +60,12 @@ record Acts(DSLContext db) {
         db.update(ACT).set(ACT.EXACT_KIND, kind).where(ACT.ID.eq(id)).execute();
     }
 
-    List<MailDesk.Change> latestChanges(int limit) {
+    List<OperatorRepository.Change> latestChanges(int limit) {
         return db.select(ACT.ACTED_AT, ACT.OPERATOR, DSL.coalesce(ACT.EXACT_KIND, ACT.KIND), ACT.MAILS)
                 .from(ACT)
                 .orderBy(ACT.ACTED_AT.desc())
                 .limit(limit)
-                .fetch(Records.mapping(MailDesk.Change::new));
+                .fetch(Records.mapping(OperatorRepository.Change::new));
     }
 
     Optional<Act> latestAbout(UUID email) {

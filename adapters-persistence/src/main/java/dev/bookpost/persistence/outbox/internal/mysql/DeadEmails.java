@@ -4,9 +4,9 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EM
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
 
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.Email;
 import java.util.Collection;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record DeadEmails(DSLContext db) {
 
-    List<DeadMail> find(MailDesk.DeadFilter filter, long afterSeq, int limit) {
+    List<DeadMail> find(OperatorRepository.DeadFilter filter, long afterSeq, int limit) {
         EmailSearch search = new EmailSearch(
                 db, EmailQuery.of(filter.mails()).in(Set.of(MailState.DEAD)).withReason(filter.reason()));
         Condition also = DSL.and(
@@ -41,7 +41,7 @@ record DeadEmails(DSLContext db) {
                 .sorted(Comparator.comparingLong(RequeueRule.Facts::seq))
                 .limit(limit)
                 .toList();
-        return RequeueRule.judge(found, filter, new MysqlMailDesk(db), this::followedOnlyByStopped);
+        return RequeueRule.judge(found, filter, new MysqlOperatorRepository(db), this::followedOnlyByStopped);
     }
 
     private Set<UUID> followedOnlyByStopped(List<UUID> ids) {

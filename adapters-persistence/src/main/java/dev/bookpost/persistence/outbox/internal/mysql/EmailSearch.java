@@ -4,8 +4,8 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EM
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
@@ -68,21 +68,22 @@ record EmailSearch(DSLContext db, EmailQuery query) {
 
     /** A kind's index includes its history, so it counts a queue only if the queue is long and the kind is rare. */
     private boolean isCountedByKind() {
-        MailDesk.Filter filter = query.filter();
+        OperatorRepository.Filter filter = query.filter();
         if (filter.kind() == null || !isQueue()) {
             return filter.kind() != null;
         }
-        return !isFew(query.states(), MailDesk.Filter.ANY)
-                && isFew(null, new MailDesk.Filter(filter.kind(), null, null, null));
+        return !isFew(query.states(), OperatorRepository.Filter.ANY)
+                && isFew(null, new OperatorRepository.Filter(filter.kind(), null, null, null));
     }
 
     private boolean isQueue() {
         return query.states() != null && query.states().stream().noneMatch(EmailWrites::isFinal);
     }
 
-    private boolean isFew(@Nullable Set<MailState> inStates, MailDesk.Filter matching) {
-        return new EmailSearch(db, EmailQuery.of(matching).in(inStates)).count(DSL.noCondition(), MailDesk.MOST_COUNTED)
-                < MailDesk.MOST_COUNTED;
+    private boolean isFew(@Nullable Set<MailState> inStates, OperatorRepository.Filter matching) {
+        return new EmailSearch(db, EmailQuery.of(matching).in(inStates))
+                        .count(DSL.noCondition(), OperatorRepository.MOST_COUNTED)
+                < OperatorRepository.MOST_COUNTED;
     }
 
     /** A short queue is sorted, because the whole history may be newer. A long one is found among the newest emails. */
@@ -93,7 +94,7 @@ record EmailSearch(DSLContext db, EmailQuery query) {
         }
 
         boolean isDead = Set.of(MailState.DEAD).equals(query.states());
-        if (isQueue() && (!isDead || hasDiscards()) && isFew(query.states(), MailDesk.Filter.ANY)) {
+        if (isQueue() && (!isDead || hasDiscards()) && isFew(query.states(), OperatorRepository.Filter.ANY)) {
             return "by_lane";
         }
         if (isDead) {
@@ -108,7 +109,7 @@ record EmailSearch(DSLContext db, EmailQuery query) {
     }
 
     private @Nullable String indexOfFilter() {
-        MailDesk.Filter filter = query.filter();
+        OperatorRepository.Filter filter = query.filter();
         if (query.ids() != null) {
             return "primary";
         }
@@ -125,7 +126,7 @@ record EmailSearch(DSLContext db, EmailQuery query) {
 
     Condition matches() {
         Set<MailState> states = query.states();
-        MailDesk.Filter filter = query.filter();
+        OperatorRepository.Filter filter = query.filter();
         List<Condition> all = new ArrayList<>();
         all.add(StoreConventions.otherConditions(query, EMAIL.ID, EMAIL.SEQ, EMAIL.ENQUEUED_AT, EMAIL.REASON));
         if (states != null) {

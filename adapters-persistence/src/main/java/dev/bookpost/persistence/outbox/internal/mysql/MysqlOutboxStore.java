@@ -10,8 +10,8 @@ import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -152,8 +152,8 @@ public final class MysqlOutboxStore implements OperatorStore {
     }
 
     @Override
-    public <R> R manage(Function<MailDesk, R> work) {
-        return transactions.call(db -> work.apply(new MysqlMailDesk(db)));
+    public <R> R manage(Function<OperatorRepository, R> work) {
+        return transactions.call(db -> work.apply(new MysqlOperatorRepository(db)));
     }
 
     @Override

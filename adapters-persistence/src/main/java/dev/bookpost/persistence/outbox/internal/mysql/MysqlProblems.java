@@ -9,8 +9,8 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
@@ -55,7 +55,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
                 .from(Lane.index(db))
                 .where(Lane.DEAD.hasEmail(), EMAIL.NEXT_ATTEMPT_AT.gt(time))
                 .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
-                .limit(MailDesk.MOST_COUNTED)
+                .limit(OperatorRepository.MOST_COUNTED)
                 .collect(StoreConventions.deathsNotSetAside());
     }
 
@@ -70,7 +70,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
     }
 
     private List<UUID> queuedButExpiredAfter(Instant time) {
-        return new MysqlWaits(db).findExpired(EMAIL.EXPIRES_AT.gt(time), MailDesk.MOST_COUNTED);
+        return new MysqlWaits(db).findExpired(EMAIL.EXPIRES_AT.gt(time), OperatorRepository.MOST_COUNTED);
     }
 
     @Override
@@ -81,11 +81,11 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
     }
 
     @Override
-    public int countResentOrDiscardedAfter(Instant time, MailDesk.Act.Kind kind) {
+    public int countResentOrDiscardedAfter(Instant time, OperatorRepository.Act.Kind kind) {
         return db.select(ACT.MAILS)
                 .from(ACT)
                 .where(ACT.ACTED_AT.gt(time), ACT.KIND.eq(kind.name()))
-                .limit(MailDesk.MOST_COUNTED)
+                .limit(OperatorRepository.MOST_COUNTED)
                 .collect(Collectors.summingInt(Record1::value1));
     }
 
@@ -111,7 +111,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
                         .limit(MOST_SEARCHED)
                         .asTable("latest"))
                 .where(matches)
-                .limit(MailDesk.MOST_COUNTED)
+                .limit(OperatorRepository.MOST_COUNTED)
                 .fetch(value);
     }
 
@@ -142,7 +142,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
 
     @Override
     public UndeliveredList undeliveredAfter(Instant time) {
-        return new MysqlLossRepository(db).openAfter(time, MailDesk.MOST_COUNTED);
+        return new MysqlLossRepository(db).openAfter(time, OperatorRepository.MOST_COUNTED);
     }
 
     @Override
@@ -158,7 +158,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
                 .from(latest)
                 .where(hasState(latest, MailState.DISCARDED))
                 .orderBy(at.desc())
-                .limit(MailDesk.MOST_COUNTED)
+                .limit(OperatorRepository.MOST_COUNTED)
                 .fetch(at);
     }
 
@@ -228,7 +228,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
                 .where(EMAIL.WAIT_PARTY.isNotNull(), MysqlWaits.HAS_CURRENT_MARK)
                 .and(EMAIL.LANE.notIn(Lane.DEAD.name(), Lane.FINISHED.name()))
                 .orderBy(EMAIL.WAIT_PARTY.desc())
-                .limit(MailDesk.MOST_COUNTED)
+                .limit(OperatorRepository.MOST_COUNTED)
                 .fetch(Records.mapping(FailureStart::new));
     }
 

@@ -11,8 +11,8 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SU
 
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.EncodedEmail;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
@@ -214,7 +214,8 @@ final class MysqlResendRepository extends SqlResendRepository {
     }
 
     @Override
-    protected void addToLog(UUID entry, String operator, MailDesk.Act.Kind kind, String exactKind, int emails) {
+    protected void addToLog(
+            UUID entry, String operator, OperatorRepository.Act.Kind kind, String exactKind, int emails) {
         Acts acts = new Acts(db);
         acts.add(entry, operator, kind, emails);
         acts.setExactKind(entry, exactKind);

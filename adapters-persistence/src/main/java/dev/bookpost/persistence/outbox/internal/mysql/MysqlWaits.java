@@ -5,8 +5,8 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EM
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.domain.outbox.WaitRepository.Wait;
 import dev.bookpost.domain.outbox.internal.health.DelayRule;
@@ -149,7 +149,7 @@ record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
                 .from(index())
                 .where(range, HAS_CURRENT_MARK, EMAIL.LANE.notIn(Lane.DEAD.name(), Lane.FINISHED.name()), also)
                 .orderBy(EMAIL.WAIT_PARTY.desc())
-                .limit(MailDesk.MOST_COUNTED)
+                .limit(OperatorRepository.MOST_COUNTED)
                 .fetch(Records.mapping(DelayRule.Marked::new));
     }
 
@@ -172,7 +172,7 @@ record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
                         .from(Lane.index(db))
                         .where(lane.hasEmail(), part)
                         .orderBy(EMAIL.NEXT_ATTEMPT_AT)
-                        .limit(MailDesk.MOST_COUNTED)
+                        .limit(OperatorRepository.MOST_COUNTED)
                         .fetch(Record1::value1))
                 .mapToInt(front -> Collections.frequency(front, true))
                 .sum();

@@ -8,12 +8,13 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DeliveryFigures;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.DeadGroup;
-import dev.bookpost.domain.outbox.MailDesk.Minute;
-import dev.bookpost.domain.outbox.MailDesk.Overview;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadGroup;
+import dev.bookpost.domain.outbox.OperatorRepository.Minute;
+import dev.bookpost.domain.outbox.OperatorRepository.Overview;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.records.DispatcherRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record OverviewQuery(DSLContext db, Instant now) {
 
-    private static final int MOST = MailDesk.MOST_COUNTED;
+    private static final int MOST = OperatorRepository.MOST_COUNTED;
     private static final int REPLIES_PER_REASON = 100;
     private static final int RECENT_BOUNCES = 10;
     private static final Duration HOUR = Duration.ofHours(1);
@@ -107,7 +108,7 @@ record OverviewQuery(DSLContext db, Instant now) {
                 .fetch(Records.mapping(Queued::new));
     }
 
-    private MailDesk.Stats stats(List<Queued> queued, int dead) {
+    private Stats stats(List<Queued> queued, int dead) {
         Map<MailState, Integer> counts = new EnumMap<>(Map.of(MailState.DEAD, dead));
         queued.forEach(email ->
                 counts.merge(MailState.valueOf(email.state()), 1, (one, other) -> Math.min(MOST, one + other)));

@@ -4,9 +4,10 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CO
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DISPATCHER;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +33,7 @@ record Statistics(DSLContext db) {
     static final Condition IS_DUE_OR_PARKED = Lane.IS_WAITING.and(Lane.IS_DUE).or(ParkedGroups.IS_PARKED);
     static final Condition IS_RUNNING = DISPATCHER.SEEN_AT.gt(Sql.ago(StoreConventions.REPORT_LIFETIME));
 
-    MailDesk.Stats stats() {
+    Stats stats() {
         Field<Integer> due = DSL.count(DSL.when(IS_DUE_OR_PARKED, DSL.inline(1)));
         Map<MailState, Integer> counts = new EnumMap<>(MailState.class);
         int allDue = 0;
@@ -47,9 +48,9 @@ record Statistics(DSLContext db) {
     }
 
     /** Takes the unfinished emails by state, and how many are due. */
-    MailDesk.Stats stats(Map<MailState, Integer> counts, int due) {
+    Stats stats(Map<MailState, Integer> counts, int due) {
         Instant pausedSince = db.fetchValue(CONTROL.PAUSED_SINCE);
-        return new MailDesk.Stats(
+        return new Stats(
                 counts.getOrDefault(MailState.PENDING, 0),
                 due,
                 counts.getOrDefault(MailState.SENDING, 0),
@@ -73,11 +74,11 @@ record Statistics(DSLContext db) {
         return secondsSinceFirst(dueTimes);
     }
 
-    private MailDesk.Relay relay() {
+    private Relay relay() {
         return StoreConventions.worstOf(db.selectFrom(DISPATCHER)
                 .where(IS_RUNNING)
-                .fetch(row -> new MailDesk.Relay(
-                        RelayState.valueOf(row.getRelayState()), row.getRelaySince(), row.getLastError())));
+                .fetch(row ->
+                        new Relay(RelayState.valueOf(row.getRelayState()), row.getRelaySince(), row.getLastError())));
     }
 
     private List<Instant> dueTimes(Condition inOneLane, int limit) {

@@ -162,7 +162,7 @@ public abstract class SqlLossRepository implements LossRepository {
     private boolean hasLinks() {
         if (hasLinks == null) {
             BooleanSupplier query = () -> db.fetchExists(tableOf(links.copyId()));
-            // JooqMailDesk.findDead also works outside a transaction, where PostgreSQL allows no savepoint.
+            // JooqOperatorRepository.findDead also works outside a transaction, where PostgreSQL allows no savepoint.
             hasLinks = db.connectionResult(Connection::getAutoCommit)
                     ? query.getAsBoolean()
                     : Savepoints.ifPermitted(db, query);

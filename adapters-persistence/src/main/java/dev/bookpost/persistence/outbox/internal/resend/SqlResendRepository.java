@@ -3,8 +3,8 @@ package dev.bookpost.persistence.outbox.internal.resend;
 import static dev.bookpost.persistence.outbox.internal.resend.ResendTables.tableOf;
 
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.resend.LoggedAction;
@@ -69,7 +69,8 @@ public abstract class SqlResendRepository implements ResendRepository {
     protected abstract void clearSubjects(List<UUID> ids);
 
     /** Earlier releases show the kind, because they do not know the exact one. */
-    protected abstract void addToLog(UUID entry, String operator, MailDesk.Act.Kind kind, String exactKind, int emails);
+    protected abstract void addToLog(
+            UUID entry, String operator, OperatorRepository.Act.Kind kind, String exactKind, int emails);
 
     @Override
     public Set<UUID> lock(Collection<UUID> ids) {
@@ -83,7 +84,8 @@ public abstract class SqlResendRepository implements ResendRepository {
 
     @Override
     public void log(UUID entry, String operator, LoggedAction action, int emails) {
-        MailDesk.Act.Kind kind = action.countsAsResent() ? MailDesk.Act.Kind.REQUEUED : StoreConventions.OTHER_ACT;
+        OperatorRepository.Act.Kind kind =
+                action.countsAsResent() ? OperatorRepository.Act.Kind.REQUEUED : StoreConventions.OTHER_ACT;
         Savepoints.refuseIfDenied(ResendRefusal.NO_PRIVILEGE_ON_EMAILS, () -> {
             addToLog(entry, operator, kind, action.name(), emails);
             return entry;

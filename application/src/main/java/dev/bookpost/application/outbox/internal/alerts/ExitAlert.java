@@ -1,10 +1,10 @@
 package dev.bookpost.application.outbox.internal.alerts;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.UnknownDomains;
 import java.time.Duration;
@@ -23,7 +23,7 @@ record ExitAlert(OutboxStore store, AlertLog alertLog) {
 
     /** Call it after this process's dispatchers have stopped. */
     void check(OutboxActivity activity, long reportedDelays) {
-        MailDesk.Stats stats = activity.stats();
+        Stats stats = activity.stats();
         if (stats.relay().state() != RelayState.UNKNOWN) {
             return; // another process is running
         }
@@ -46,7 +46,7 @@ record ExitAlert(OutboxStore store, AlertLog alertLog) {
     }
 
     /** The count of due emails includes those that wait behind their group. The age leaves them out, but is in whole seconds. */
-    private boolean isAnyReady(MailDesk.Stats stats) {
+    private boolean isAnyReady(Stats stats) {
         return stats.published() > 0
                 || (stats.due() > 0
                         && (stats.oldestDueSeconds() > 0

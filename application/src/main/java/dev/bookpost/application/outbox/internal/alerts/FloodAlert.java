@@ -2,7 +2,7 @@ package dev.bookpost.application.outbox.internal.alerts;
 
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BusyRecipient;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +36,7 @@ public final class FloodAlert {
     private volatile boolean hasNewEmails;
     private volatile Instant nextCheck = Instant.MIN;
 
-    /** Takes a function that calls {@link MailDesk#busyRecipients}. */
+    /** Takes a function that calls {@link OperatorRepository#busyRecipients}. */
     public FloodAlert(
             BiFunction<Integer, Duration, List<BusyRecipient>> busyRecipients,
             RecipientLimit limit,

@@ -4,10 +4,11 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProblemRepository;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.health.Impact;
 import dev.bookpost.domain.outbox.internal.health.Losses;
 import java.time.Duration;
@@ -48,9 +49,9 @@ public final class OperatorAlerts {
     private boolean databaseAlertSent;
     private boolean stallAlertSent;
 
-    /** Works from {@link MailDesk#overview} alone, and so reports neither a failover nor a stalled dispatcher. */
+    /** Works from {@link OperatorRepository#overview} alone, and so reports neither a failover nor a stalled dispatcher. */
     public OperatorAlerts(
-            Function<Instant, MailDesk.Overview> overviewSince,
+            Function<Instant, OperatorRepository.Overview> overviewSince,
             AlertRepository alerts,
             AlertPoster poster,
             InstantSource clock) {
@@ -202,7 +203,7 @@ public final class OperatorAlerts {
     }
 
     private Instant endOfCalm(OutboxActivity activity, Instant now) {
-        MailDesk.Stats stats = activity.stats();
+        Stats stats = activity.stats();
         boolean hasProblem =
                 !stats.paused() && (stops.isStopped() || stats.due() + stats.sending() + stats.published() > 0);
         if (hasProblem || poster.hasFailedLately() || stops.isConfirmingChange() || failover.isConfirmingChange()) {

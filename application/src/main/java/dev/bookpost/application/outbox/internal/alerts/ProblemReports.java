@@ -3,7 +3,7 @@ package dev.bookpost.application.outbox.internal.alerts;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProblemRepository;
@@ -142,7 +142,7 @@ final class ProblemReports {
         Instant reportedUpTo = alertLog.time(LOSSES_UP_TO);
         lastRoutineLoss = found.stream().map(MailboxLoss::at).reduce(lastRoutineLoss, ProblemReports::latest);
         unreportedMailboxLosses.removeIf(loss -> !loss.at().isAfter(reportedUpTo));
-        if (unreportedMailboxLosses.size() > MailDesk.MOST_COUNTED) {
+        if (unreportedMailboxLosses.size() > OperatorRepository.MOST_COUNTED) {
             unreportedMailboxLosses.clear(); // limits memory. Losses that go on are soon recognised again
         }
         if (unreportedMailboxLosses.addAll(found)

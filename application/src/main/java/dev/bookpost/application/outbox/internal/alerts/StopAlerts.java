@@ -2,9 +2,10 @@ package dev.bookpost.application.outbox.internal.alerts;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.OutboxActivity;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.health.Impact;
 import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.replies.AccountProblem;
@@ -48,7 +49,7 @@ final class StopAlerts {
 
     private final AlertLog alertLog;
     private final Function<Instant, Optional<Losses>> lossesAfter;
-    private final Function<MailDesk.Stats, Impact> impactOf;
+    private final Function<Stats, Impact> impactOf;
     private final FailingProcessAlert failingProcess;
     private boolean isStopped;
     private boolean isHidingStop;
@@ -61,7 +62,7 @@ final class StopAlerts {
     StopAlerts(
             AlertLog alertLog,
             Function<Instant, Optional<Losses>> lossesAfter,
-            Function<MailDesk.Stats, Impact> impactOf,
+            Function<Stats, Impact> impactOf,
             Instant now) {
         this.alertLog = alertLog;
         this.lossesAfter = lossesAfter;
@@ -188,7 +189,7 @@ final class StopAlerts {
     }
 
     /** Returns the cause as the end of a sentence. A known problem with the account says more than the state, and has a remedy. */
-    private static String explain(String cause, MailDesk.Relay relay) {
+    private static String explain(String cause, Relay relay) {
         return AccountProblem.of(relay)
                 .map(AccountProblem::describe)
                 .map(text -> text.replaceFirst("^The ", "the "))

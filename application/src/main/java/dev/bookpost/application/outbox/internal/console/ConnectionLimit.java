@@ -4,7 +4,7 @@ import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.application.outbox.internal.resend.ResendTransactions;
 import dev.bookpost.application.outbox.internal.resend.ServiceEmails;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -69,7 +69,7 @@ public final class ConnectionLimit {
     private ResendTransactions applyTo(ResendTransactions transactions) {
         return new ResendTransactions() {
             @Override
-            public <R> R resending(BiFunction<MailDesk, ServiceEmails, R> work) {
+            public <R> R resending(BiFunction<OperatorRepository, ServiceEmails, R> work) {
                 return call(() -> transactions.resending(work));
             }
         };

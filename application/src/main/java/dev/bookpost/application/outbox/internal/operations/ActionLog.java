@@ -1,8 +1,8 @@
 package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.outbox.DeskTransactions;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.Act;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -37,7 +37,7 @@ public record ActionLog(DeskTransactions transactions, Operator operator) {
     }
 
     /** Returns the latest entries of every kind: the {@link #acts} and the other changes. */
-    public List<MailDesk.Change> changes() {
+    public List<OperatorRepository.Change> changes() {
         return transactions.manage(desk -> desk.changes(Operations.MOST_SHOWN));
     }
 

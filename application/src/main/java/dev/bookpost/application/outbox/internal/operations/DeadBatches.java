@@ -5,9 +5,9 @@ import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
-import dev.bookpost.domain.outbox.MailDesk.DeadMail;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
@@ -119,7 +119,7 @@ public record DeadBatches(
     public void forEach(Operations operations, int limit, Consumer<List<TrackedMail>> work) {
         forEachBatch(operations.transactions(), BulkCursor.unlimited(), limit, false, batch -> {
             if (!batch.isEmpty()) {
-                EmailQuery query = EmailQuery.of(MailDesk.Filter.ANY).among(batch.keySet());
+                EmailQuery query = EmailQuery.of(OperatorRepository.Filter.ANY).among(batch.keySet());
                 work.accept(operations
                         .emails()
                         .search(query, new Page.Request(null, batch.size()))
@@ -210,7 +210,7 @@ public record DeadBatches(
         return matched;
     }
 
-    private SequencedMap<UUID, ActionResult> judge(MailDesk desk, List<DeadMail> batch, boolean requeues) {
+    private SequencedMap<UUID, ActionResult> judge(OperatorRepository desk, List<DeadMail> batch, boolean requeues) {
         List<DeadMail> emails =
                 batch.stream().filter(mail -> mail.seq() <= upToSeq).toList();
         SequencedMap<UUID, ActionResult> results = new LinkedHashMap<>();
@@ -224,7 +224,7 @@ public record DeadBatches(
             results.keySet().removeIf(id -> !restored.matches(setAside.contains(id)));
         }
         if (enqueuedBefore != null) {
-            MailDesk.Filter tooLate = new MailDesk.Filter(null, null, null, enqueuedBefore);
+            OperatorRepository.Filter tooLate = new OperatorRepository.Filter(null, null, null, enqueuedBefore);
             desk.findDead(new DeadFilter(tooLate, ids, null, null), 0, Operations.BATCH)
                     .forEach(mail -> results.remove(mail.id()));
         }
@@ -237,7 +237,7 @@ public record DeadBatches(
         return results;
     }
 
-    private Set<UUID> leftOutAmong(MailDesk desk, List<UUID> ids) {
+    private Set<UUID> leftOutAmong(OperatorRepository desk, List<UUID> ids) {
         return switch (leftOut) {
             case NONE -> Set.of();
             case POSSIBLE_ARRIVALS ->
@@ -249,11 +249,13 @@ public record DeadBatches(
         };
     }
 
-    private static Set<UUID> bouncedAmong(MailDesk desk, Set<UUID> ids) {
+    private static Set<UUID> bouncedAmong(OperatorRepository desk, Set<UUID> ids) {
         return ids.isEmpty()
                 ? Set.of()
                 : desk
-                        .search(EmailQuery.of(MailDesk.Filter.ANY).among(ids), new Page.Request(null, ids.size()))
+                        .search(
+                                EmailQuery.of(OperatorRepository.Filter.ANY).among(ids),
+                                new Page.Request(null, ids.size()))
                         .items()
                         .stream()
                         .filter(TrackedMail::bounced)

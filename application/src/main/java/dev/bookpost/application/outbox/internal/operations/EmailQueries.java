@@ -4,9 +4,9 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
@@ -82,14 +82,14 @@ public record EmailQueries(DeskTransactions transactions, Operator operator) {
         return transactions.manage(desk -> desk.count(query, restored, limit));
     }
 
-    /** Counts up to {@link MailDesk#MOST_COUNTED} emails for each tab that an index serves. */
+    /** Counts up to {@link OperatorRepository#MOST_COUNTED} emails for each tab that an index serves. */
     public Map<Tab, Integer> countByTab(EmailQuery query) {
         return transactions.manage(desk -> {
             Map<Tab, Integer> counts = new EnumMap<>(Tab.class);
             for (Tab tab : EnumSet.range(Tab.ALL, Tab.DEAD)) {
                 // A search without results is the most expensive one, so it is not repeated for each tab.
                 boolean isEmpty = tab != Tab.ALL && counts.getOrDefault(Tab.ALL, 0) == 0;
-                counts.put(tab, isEmpty ? 0 : desk.count(query.in(tab.states()), MailDesk.MOST_COUNTED));
+                counts.put(tab, isEmpty ? 0 : desk.count(query.in(tab.states()), OperatorRepository.MOST_COUNTED));
             }
             return counts;
         });

@@ -3,7 +3,7 @@ package dev.bookpost.application.outbox.internal.operations;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -73,8 +73,8 @@ public record LossQueries(DeskTransactions transactions) {
     public Map<DeadCause, ResendDeadlines> deadlinesOfDead(Duration retention) {
         return transactions.manage(desk -> {
             Instant now = desk.now();
-            List<LossRepository.DeadEmail> dead = desk.internal().losses().latestDead(MailDesk.MOST_COUNTED);
-            return dead.size() == MailDesk.MOST_COUNTED
+            List<LossRepository.DeadEmail> dead = desk.internal().losses().latestDead(OperatorRepository.MOST_COUNTED);
+            return dead.size() == OperatorRepository.MOST_COUNTED
                     ? Map.of()
                     : dead.stream()
                             .collect(Collectors.toMap(
@@ -121,7 +121,7 @@ public record LossQueries(DeskTransactions transactions) {
     }
 
     /** Returns why the email cannot be requeued, if it is dead and cannot. */
-    public Optional<MailDesk.Objection> objectionToRequeue(UUID id) {
+    public Optional<OperatorRepository.Objection> objectionToRequeue(UUID id) {
         return transactions.manage(desk -> RequeueRule.objectionTo(desk, id));
     }
 

@@ -2,8 +2,8 @@ package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -69,7 +69,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** Returns the database's clock, by which emails die. */
     public Instant now() {
-        return transactions.manage(MailDesk::now);
+        return transactions.manage(OperatorRepository::now);
     }
 
     /** Selects the queued emails that match the query, and the subject unless that is null. */
@@ -77,7 +77,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return new QueuedEmails(this, query, subject);
     }
 
-    <R> R change(Function<MailDesk, R> work) {
+    <R> R change(Function<OperatorRepository, R> work) {
         operator.requireMayChange();
         return transactions.manage(work);
     }

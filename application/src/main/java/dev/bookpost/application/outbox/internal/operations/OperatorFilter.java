@@ -2,7 +2,7 @@ package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
@@ -67,7 +67,7 @@ public record OperatorFilter(
 
     /** Parses the conditions for a caller that has its own errors, and its own limits for a time. */
     public EmailQuery query(Reader reader, Function<String, Instant> timeParser) {
-        MailDesk.Filter filter = new MailDesk.Filter(
+        OperatorRepository.Filter filter = new OperatorRepository.Filter(
                 kind,
                 reader.read(
                         "recipient",

@@ -4,11 +4,12 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DeskTransactions;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.health.Impact;
 import java.time.Duration;
@@ -23,12 +24,12 @@ import org.jspecify.annotations.NullMarked;
 public record OutboxStatus(DeskTransactions transactions) {
 
     /** Counts the queue exactly. */
-    public MailDesk.Stats stats() {
-        return transactions.manage(MailDesk::stats);
+    public Stats stats() {
+        return transactions.manage(OperatorRepository::stats);
     }
 
     /** Takes the time from which sent emails are counted. */
-    public MailDesk.Overview overview(Instant since) {
+    public OperatorRepository.Overview overview(Instant since) {
         return transactions.manage(desk -> desk.overview(since));
     }
 
@@ -37,11 +38,11 @@ public record OutboxStatus(DeskTransactions transactions) {
     }
 
     public DelayedEmails delayed() {
-        return transactions.manage(MailDesk::delayed);
+        return transactions.manage(OperatorRepository::delayed);
     }
 
     /** Returns how far the failure that these statistics show reaches. */
-    public Impact impactOf(MailDesk.Stats stats) {
+    public Impact impactOf(Stats stats) {
         return transactions
                 .manage(desk -> desk.problems().map(problems -> Impact.of(stats, problems)))
                 .orElse(Impact.ALL_EMAILS);
@@ -55,7 +56,7 @@ public record OutboxStatus(DeskTransactions transactions) {
 
     /** Returns why the bounce mailbox cannot be read. */
     public Optional<MailboxStatus.Failure> mailboxFailure() {
-        return transactions.manage(MailDesk::mailboxFailure);
+        return transactions.manage(OperatorRepository::mailboxFailure);
     }
 
     /** Returns the newest dead emails. */

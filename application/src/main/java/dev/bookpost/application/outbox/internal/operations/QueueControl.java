@@ -2,10 +2,10 @@ package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.domain.outbox.ActionResult;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
-import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.time.Instant;
@@ -24,7 +24,7 @@ public record QueueControl(Operations operations) {
      * The dead emails that a bulk action would concern.
      *
      * @param at emails that die later are not among them
-     * @param dead at most {@link MailDesk#MOST_COUNTED}
+     * @param dead at most {@link OperatorRepository#MOST_COUNTED}
      * @param first the first few of those
      */
     public record Preview(Instant at, List<DeadMail> dead, List<TrackedMail> first) {}
@@ -69,7 +69,7 @@ public record QueueControl(Operations operations) {
     }
 
     /** Discards the emails in as many transactions as their size requires, and returns how many the action took. */
-    int discard(List<UUID> ids, ToIntBiFunction<MailDesk, List<UUID>> action) {
+    int discard(List<UUID> ids, ToIntBiFunction<OperatorRepository, List<UUID>> action) {
         int discarded = 0;
         for (List<UUID> portion :
                 operations.transactions().manage(desk -> desk.internal().inPortions(ids))) {
@@ -85,7 +85,7 @@ public record QueueControl(Operations operations) {
     public Preview preview(DeadFilter filter) {
         return operations.transactions().manage(desk -> {
             Instant now = desk.now();
-            List<DeadMail> dead = desk.findDead(filter, 0, MailDesk.MOST_COUNTED);
+            List<DeadMail> dead = desk.findDead(filter, 0, OperatorRepository.MOST_COUNTED);
             Stream<TrackedMail> first =
                     dead.stream().limit(Operations.MOST_SHOWN).flatMap(mail -> desk.find(mail.id()).stream());
             return new Preview(now, dead, first.toList());
@@ -93,7 +93,7 @@ public record QueueControl(Operations operations) {
     }
 
     /** Counts the matching dead emails exactly, however many there are. */
-    public MailDesk.DeadCount countDead(DeadFilter filter) {
+    public OperatorRepository.DeadCount countDead(DeadFilter filter) {
         return operations.transactions().manage(desk -> desk.countDead(filter));
     }
 }

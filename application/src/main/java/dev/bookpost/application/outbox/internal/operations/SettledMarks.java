@@ -2,7 +2,7 @@ package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
@@ -36,7 +36,7 @@ public record SettledMarks(DeskTransactions transactions) {
     /** Adds every missing mark, unless the thread is interrupted. */
     public void addMissing() {
         BulkCursor cursor = BulkCursor.until(Thread.currentThread()::isInterrupted);
-        new LossCandidates(transactions, EmailQuery.of(MailDesk.Filter.ANY))
+        new LossCandidates(transactions, EmailQuery.of(OperatorRepository.Filter.ANY))
                 .forEach(
                         LossRepository.Order.OLDEST_FIRST,
                         cursor,

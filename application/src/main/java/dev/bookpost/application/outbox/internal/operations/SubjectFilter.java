@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.internal.operations;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.text.Normalizer;
 import java.util.Collection;
@@ -29,7 +29,7 @@ public record SubjectFilter(String foldedText, MailPreview preview) {
     }
 
     /** Returns those of the emails that match. */
-    public Set<UUID> matching(MailDesk desk, Collection<UUID> ids) {
+    public Set<UUID> matching(OperatorRepository desk, Collection<UUID> ids) {
         return desk.subjects(ids).entrySet().stream()
                 .filter(stored -> matches(stored.getValue()))
                 .map(Map.Entry::getKey)

@@ -4,7 +4,7 @@ import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import java.util.Collection;
@@ -46,7 +46,7 @@ public record SuppressedAddresses(DeskTransactions transactions, Operator operat
     }
 
     /** Returns suppressed addresses in alphabetical order. */
-    public Page<MailDesk.Suppression> list(Page.Request page) {
+    public Page<Suppression> list(Page.Request page) {
         return transactions
                 .manage(desk -> desk.suppressions(page))
                 .map(row -> operator.mayReadContents() ? row : QuotedLinks.mask(row));

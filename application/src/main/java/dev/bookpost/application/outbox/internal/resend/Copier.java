@@ -3,10 +3,10 @@ package dev.bookpost.application.outbox.internal.resend;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks and queues copies, inside one transaction. These rules apply on every path. */
 @NullMarked
-record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, MailPreview preview) {
+record Copier(OperatorRepository desk, ResendRepository store, ServiceEmails service, MailPreview preview) {
 
     /** An email that expires within this time cannot afford to wait behind a newsletter. */
     private static final Duration SOON = Duration.ofDays(1);
@@ -50,7 +50,7 @@ record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, Mail
     }
 
     /** Throws {@link ResendRefusedException} if the store cannot resend at all. */
-    static Copier open(MailDesk desk, ServiceEmails service, MailPreview preview) {
+    static Copier open(OperatorRepository desk, ServiceEmails service, MailPreview preview) {
         ResendRepository store = desk.internal().resends().orElseThrow(ResendRefusal.NOT_KEPT::exception);
         ResendRefusal.NO_PRIVILEGE.throwIf(!store.isReadable());
         return new Copier(desk, store, service, preview);

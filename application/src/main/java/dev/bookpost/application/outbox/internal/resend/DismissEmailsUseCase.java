@@ -6,7 +6,7 @@ import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.internal.resend.LoggedAction;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
@@ -37,9 +37,9 @@ public record DismissEmailsUseCase(DeskTransactions transactions, Operator opera
 
     /** Dismisses one email, or throws {@link ResendRefusedException}. */
     public void dismiss(UUID id) {
-        EmailQuery query = EmailQuery.of(MailDesk.Filter.ANY).among(List.of(id));
+        EmailQuery query = EmailQuery.of(OperatorRepository.Filter.ANY).among(List.of(id));
         LossReport report = dismissAll(
-                new LossSelection(query, null, LossFilter.ANY, transactions.manage(MailDesk::now)),
+                new LossSelection(query, null, LossFilter.ANY, transactions.manage(OperatorRepository::now)),
                 BulkCursor.unlimited());
         ResendRefusal.ALREADY_SETTLED.throwIf(report.found() == 0);
         ResendRefusal.STILL_QUEUED.throwIf(report.done() == 0);
@@ -60,7 +60,7 @@ public record DismissEmailsUseCase(DeskTransactions transactions, Operator opera
     }
 
     /** The locks make an operator who is resending the same emails either wait, or finish first. */
-    private Batch dismiss(MailDesk desk, LossSelection selection, List<UUID> ids, UUID entry) {
+    private Batch dismiss(OperatorRepository desk, LossSelection selection, List<UUID> ids, UUID entry) {
         ResendRepository store = desk.internal().resends().orElseThrow();
         Set<UUID> locked = store.lock(ids);
         List<LossSelection.Selected> open = selection.matching(desk, ids);

@@ -1,8 +1,8 @@
 package dev.bookpost.application.outbox.internal.resend;
 
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
@@ -69,7 +69,7 @@ record Lineage(
     }
 
     /** Reads those of the emails that exist, newest first. */
-    static List<Lineage> load(MailDesk desk, ResendRepository store, Collection<UUID> ids) {
+    static List<Lineage> load(OperatorRepository desk, ResendRepository store, Collection<UUID> ids) {
         Map<UUID, Link> ownLinks =
                 store.linksOfCopies(ids).stream().collect(Collectors.toMap(Link::copyId, link -> link));
         Set<UUID> withFirsts = new HashSet<>(ids);
@@ -77,7 +77,7 @@ record Lineage(
         Map<UUID, List<Link>> families =
                 store.linksFrom(withFirsts).stream().collect(Collectors.groupingBy(Link::firstId));
         Map<UUID, TrackedMail> emails = new LinkedHashMap<>();
-        LossSelection.find(desk, EmailQuery.of(MailDesk.Filter.ANY), withFirsts)
+        LossSelection.find(desk, EmailQuery.of(OperatorRepository.Filter.ANY), withFirsts)
                 .forEach(email -> emails.put(email.id(), email));
         Set<UUID> wanted = Set.copyOf(ids);
         return emails.values().stream()

@@ -10,7 +10,7 @@ import dev.bookpost.application.outbox.internal.operations.SubjectFilter;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
@@ -80,7 +80,7 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
     }
 
     /** Returns those of the emails that are chosen and still open, newest first. */
-    List<Selected> matching(MailDesk desk, Collection<UUID> ids) {
+    List<Selected> matching(OperatorRepository desk, Collection<UUID> ids) {
         Map<UUID, LossRepository.OutlineWithStatus> chosen =
                 new HashMap<>(desk.internal().losses().outlinesOf(ids));
         chosen.values().removeIf(each -> !isChosen(each));
@@ -100,7 +100,7 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
                 && (subject == null || subject.matches(loss.email().keptSubject()));
     }
 
-    static List<TrackedMail> find(MailDesk desk, EmailQuery query, Collection<UUID> ids) {
+    static List<TrackedMail> find(OperatorRepository desk, EmailQuery query, Collection<UUID> ids) {
         return ids.isEmpty()
                 ? List.of()
                 : desk.search(query.among(ids), new Page.Request(null, ids.size()))

@@ -2,9 +2,9 @@ package dev.bookpost.application.outbox.internal.resend;
 
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
@@ -94,7 +94,8 @@ public record ResendInfo(
     private static Related related(Copier copier, Lineage lineage) {
         TrackedMail email = lineage.email();
         boolean blocksRequeue = email.state() == MailState.DEAD
-                && RequeueRule.objectionTo(copier.desk(), email.id()).orElse(null) == MailDesk.Objection.SUPERSEDED;
+                && RequeueRule.objectionTo(copier.desk(), email.id()).orElse(null)
+                        == OperatorRepository.Objection.SUPERSEDED;
         List<UUID> copyIds = copier.copiesOf(lineage);
         return new Related(
                 lineage.originalId().orElse(null),

@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.internal.resend;
 
 import dev.bookpost.domain.outbox.DeskTransactions;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -11,10 +11,10 @@ import org.jspecify.annotations.NullMarked;
 public interface ResendTransactions extends DeskTransactions {
 
     /** Commits when the work returns, and rolls back when it throws. The work may run again after a deadlock. */
-    <R> R resending(BiFunction<MailDesk, ServiceEmails, R> work);
+    <R> R resending(BiFunction<OperatorRepository, ServiceEmails, R> work);
 
     @Override
-    default <R> R manage(Function<MailDesk, R> work) {
+    default <R> R manage(Function<OperatorRepository, R> work) {
         return resending((desk, service) -> work.apply(desk));
     }
 
@@ -22,7 +22,7 @@ public interface ResendTransactions extends DeskTransactions {
     static ResendTransactions of(DeskTransactions desks) {
         return new ResendTransactions() {
             @Override
-            public <R> R resending(BiFunction<MailDesk, ServiceEmails, R> work) {
+            public <R> R resending(BiFunction<OperatorRepository, ServiceEmails, R> work) {
                 return desks.manage(desk -> work.apply(desk, ServiceEmails.REFUSED));
             }
         };

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.replies.NoServer;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -72,8 +73,7 @@ class AlertChecksTest {
         if (isDatabaseDown) {
             throw new IllegalStateException("Unavailable");
         }
-        MailDesk.Stats stats = new MailDesk.Stats(
-                waiting, due, 0, 0, 1, due > 0 ? 1 : 0, false, new MailDesk.Relay(relay, now, lastError), null);
+        Stats stats = new Stats(waiting, due, 0, 0, 1, due > 0 ? 1 : 0, false, new Relay(relay, now, lastError), null);
         return new OutboxActivity(stats, waiting, 0, lastSent.isBefore(since) ? 0 : 1, lastDeath);
     }
 

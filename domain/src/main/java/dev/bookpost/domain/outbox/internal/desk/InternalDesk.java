@@ -1,6 +1,6 @@
 package dev.bookpost.domain.outbox.internal.desk;
 
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The part of a {@link MailDesk} that is not API, inside the same transaction. A new query belongs here. No method has a default, so
+ * The part of a {@link OperatorRepository} that is not API, inside the same transaction. A new query belongs here. No method has a default, so
  * the project compiles only once PostgreSQL's store, MySQL's store and {@link StandInDesk} all have it.
  */
 public interface InternalDesk {
 
-    /** Returns up to {@link MailDesk#MOST_COUNTED} emails that are still {@code SENDING} after their lease has ended. */
+    /** Returns up to {@link OperatorRepository#MOST_COUNTED} emails that are still {@code SENDING} after their lease has ended. */
     List<UUID> withEndedLease();
 
     /** Splits the ids so that discarding one part deletes a limited number of bytes. */

@@ -1,7 +1,7 @@
 package dev.bookpost.domain.outbox.internal.desk;
 
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.resend.EmailOutline;
@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Answers for someone else's store, which has only the released methods of {@link MailDesk}. It knows of no losses, copies or restores. */
-public record StandInDesk(MailDesk desk)
+/** Answers for someone else's store, which has only the released methods of {@link OperatorRepository}. It knows of no losses, copies or restores. */
+public record StandInDesk(OperatorRepository desk)
         implements InternalDesk, SuppressionRepository, LossRepository, RestoreRepository {
 
     @Override

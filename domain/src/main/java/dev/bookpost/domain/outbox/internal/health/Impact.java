@@ -1,8 +1,8 @@
 package dev.bookpost.domain.outbox.internal.health;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Stats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -30,7 +30,7 @@ public enum Impact {
     private static final int IN_A_ROW = 3;
 
     /** Judges statistics that look like a stop. */
-    public static Impact of(MailDesk.Stats stats, ProblemRepository problems) {
+    public static Impact of(Stats stats, ProblemRepository problems) {
         RelayState state = stats.relay().state();
         if (state == RelayState.UNKNOWN || state == RelayState.KEY_MISSING) {
             return ALL_EMAILS;
@@ -56,14 +56,14 @@ public enum Impact {
                 .isPresent();
     }
 
-    private static boolean waitsForPoll(MailDesk.Stats stats, ProblemRepository problems) {
+    private static boolean waitsForPoll(Stats stats, ProblemRepository problems) {
         return stats.relay().state() == RelayState.REACHABLE
                 && stats.sending() + stats.published() == 0
                 && problems.heartbeats().stream().anyMatch(Heartbeat::isResting);
     }
 
     /** A healthy report alone proves nothing, because an idle dispatcher or a Kafka publisher has not tried the mail server. */
-    private static boolean isAnotherSending(MailDesk.Stats stats, ProblemRepository problems, Instant now) {
+    private static boolean isAnotherSending(Stats stats, ProblemRepository problems, Instant now) {
         if (problems.heartbeats().stream().noneMatch(each -> each.state().isUp())
                 || !problems.hasSentAfter(stats.relay().since())) {
             return false;

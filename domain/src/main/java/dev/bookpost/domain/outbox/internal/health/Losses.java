@@ -1,6 +1,6 @@
 package dev.bookpost.domain.outbox.internal.health;
 
-import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.domain.outbox.OperatorRepository.Act;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.ProblemRepository.Death;
 import dev.bookpost.domain.outbox.Reason;

@@ -1,7 +1,7 @@
 package dev.bookpost.domain.outbox.internal.replies;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RejectionCause;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.Reply;
 import java.util.Locale;
 import java.util.Optional;
@@ -62,7 +62,7 @@ public enum AccountProblem {
     }
 
     /** Returns what has stopped sending. While the server accepts emails, its last error is about some earlier one. */
-    public static Optional<AccountProblem> of(MailDesk.Relay relay) {
+    public static Optional<AccountProblem> of(Relay relay) {
         return relay.state().isUp() ? Optional.empty() : in(relay.lastError());
     }
 

@@ -1,6 +1,6 @@
 package dev.bookpost.domain.outbox.internal.replies;
 
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import org.jspecify.annotations.NullMarked;
@@ -14,7 +14,7 @@ public final class NoServer {
     private NoServer() {}
 
     /** Whether this is why nothing is being sent. */
-    public static boolean isReportedBy(MailDesk.Relay relay) {
+    public static boolean isReportedBy(Relay relay) {
         return relay.state() == RelayState.UNREACHABLE && REPLY.text().equals(relay.lastError());
     }
 }

@@ -1,8 +1,8 @@
 package dev.bookpost.domain.outbox.internal.replies;
 
 import dev.bookpost.domain.outbox.Attempt;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -46,7 +46,7 @@ public final class QuotedLinks {
     }
 
     /** Masks the reply that caused a suppression. */
-    public static MailDesk.Suppression mask(MailDesk.Suppression row) {
-        return new MailDesk.Suppression(row.address(), mask(row.reply()), row.suppressedAt(), row.mailId());
+    public static Suppression mask(Suppression row) {
+        return new Suppression(row.address(), mask(row.reply()), row.suppressedAt(), row.mailId());
     }
 }

@@ -1,6 +1,6 @@
 package dev.bookpost.domain.outbox.internal.replies;
 
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.Suppression;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * @param hasComplained whether its owner has reported one of the emails in the history as spam
  */
 @NullMarked
-public record SuppressedAddress(MailDesk.Suppression row, Source source, boolean isListed, boolean hasComplained) {
+public record SuppressedAddress(Suppression row, Source source, boolean isListed, boolean hasComplained) {
 
     /** Why an address is suppressed. */
     public enum Source {

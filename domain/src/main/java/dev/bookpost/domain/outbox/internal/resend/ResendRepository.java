@@ -1,6 +1,6 @@
 package dev.bookpost.domain.outbox.internal.resend;
 
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
 import java.util.Collection;
@@ -37,7 +37,7 @@ public interface ResendRepository {
     /**
      * A copy that is to be queued.
      *
-     * @param keptSubject as in {@link MailDesk#subjects}
+     * @param keptSubject as in {@link OperatorRepository#subjects}
      */
     record NewCopy(
             TrackedMail original,

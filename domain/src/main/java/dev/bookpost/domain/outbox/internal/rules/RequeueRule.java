@@ -3,10 +3,10 @@ package dev.bookpost.domain.outbox.internal.rules;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.ActionResult;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
-import dev.bookpost.domain.outbox.MailDesk.DeadMail;
-import dev.bookpost.domain.outbox.MailDesk.Objection;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
+import dev.bookpost.domain.outbox.OperatorRepository.Objection;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
 import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
@@ -56,7 +56,7 @@ public final class RequeueRule {
     private RequeueRule() {}
 
     /**
-     * Gives each email its objection, for {@link MailDesk#findDead}.
+     * Gives each email its objection, for {@link OperatorRepository#findDead}.
      *
      * @param filter an operator who selects {@code NO_SUCH_ADDRESS} says that the addresses exist, so none counts as suppressed
      * @param followedOnlyByStopped returns those of the emails whose later ones are, like them, over the limit per recipient
@@ -118,8 +118,8 @@ public final class RequeueRule {
     }
 
     /** Returns why the email cannot be requeued, if it is dead and cannot. */
-    public static Optional<Objection> objectionTo(MailDesk desk, UUID id) {
-        return desk.findDead(new DeadFilter(MailDesk.Filter.ANY, List.of(id), null, null), 0, 1).stream()
+    public static Optional<Objection> objectionTo(OperatorRepository desk, UUID id) {
+        return desk.findDead(new DeadFilter(OperatorRepository.Filter.ANY, List.of(id), null, null), 0, 1).stream()
                 .flatMap(dead -> dead.objection().stream())
                 .findAny();
     }
@@ -132,7 +132,11 @@ public final class RequeueRule {
      * @param isPicked whether the operator chose each email
      */
     public static Map<UUID, ActionResult> skippedInBulk(
-            MailDesk desk, List<DeadMail> emails, DeadFilter filter, RestoreFilter restored, boolean isPicked) {
+            OperatorRepository desk,
+            List<DeadMail> emails,
+            DeadFilter filter,
+            RestoreFilter restored,
+            boolean isPicked) {
         Map<UUID, ActionResult> skipped = new HashMap<>();
         emails.forEach(email -> email.objection().ifPresent(why -> skipped.put(email.id(), resultOf(why))));
         if (emails.isEmpty() || isPicked) {
@@ -140,7 +144,10 @@ public final class RequeueRule {
         }
         List<UUID> ids = emails.stream().map(DeadMail::id).toList();
         if (filter.reason() != RecipientLimit.REASON) {
-            desk.findDead(new DeadFilter(MailDesk.Filter.ANY, ids, RecipientLimit.REASON, null), 0, ids.size())
+            desk.findDead(
+                            new DeadFilter(OperatorRepository.Filter.ANY, ids, RecipientLimit.REASON, null),
+                            0,
+                            ids.size())
                     .forEach(email -> skipped.put(email.id(), ActionResult.WRONG_STATE));
         }
         if (restored == RestoreFilter.ANY) {
@@ -154,7 +161,7 @@ public final class RequeueRule {
      *
      * @param liftsSuppression whether the operator has confirmed that the address exists
      */
-    public static ActionResult requeue(MailDesk desk, UUID id, boolean liftsSuppression, String operator) {
+    public static ActionResult requeue(OperatorRepository desk, UUID id, boolean liftsSuppression, String operator) {
         return objectionTo(desk, id)
                 .filter(objection -> !(objection == Objection.SUPPRESSED && liftsSuppression))
                 .map(RequeueRule::resultOf)
@@ -162,7 +169,7 @@ public final class RequeueRule {
     }
 
     /** Takes how many emails an action on this one has changed. */
-    public static ActionResult resultOf(MailDesk desk, UUID id, int changed) {
+    public static ActionResult resultOf(OperatorRepository desk, UUID id, int changed) {
         if (changed > 0) {
             return ActionResult.DONE;
         }

@@ -1,7 +1,7 @@
 package dev.bookpost.spring.internal.actuator;
 
 import dev.bookpost.domain.outbox.CaptureMode;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.runtime.BackgroundRead;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
@@ -57,7 +57,7 @@ public final class HealthCheck {
         if (outbox.isStalled()) {
             return down("dispatcher", "stalled");
         }
-        MailDesk.Stats stats = outbox.stats();
+        Stats stats = outbox.stats();
         boolean dispatches =
                 context.containsBean("bookpostOutboxLifecycle") && Switch.DISPATCH.isOn(context.getEnvironment());
         if (dispatches && !outbox.isRunning() && stats.due() > 0) {

@@ -11,9 +11,9 @@ import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
 import dev.bookpost.outbox.EmailFilter;
@@ -62,7 +62,7 @@ public final class MailOutboxEndpoint {
     }
 
     @ReadOperation
-    public MailDesk.Stats stats() {
+    public Stats stats() {
         return outbox.get().stats();
     }
 

@@ -11,15 +11,17 @@ import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.Act;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
-import dev.bookpost.domain.outbox.MailDesk.DeadMail;
-import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.Act;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
+import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Stats;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
 import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
@@ -49,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The outbox as operators see it, inside an open transaction. */
 @NullMarked
-record MysqlMailDesk(DSLContext db) implements MailDesk, InternalDesk {
+record MysqlOperatorRepository(DSLContext db) implements OperatorRepository, InternalDesk {
 
     @Override
     public Page<TrackedMail> list(@Nullable Set<MailState> states, Filter filter, Page.Request page) {

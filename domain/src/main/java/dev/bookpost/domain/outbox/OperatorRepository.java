@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** The outbox as operators see it, inside an open transaction. In filters, null means any. */
-public interface MailDesk {
+public interface OperatorRepository {
 
     /** @param recipients addresses, beginnings of some with an asterisk behind, or domains with an at sign in front */
     record Filter(String kind, List<String> recipients, UUID reference, Instant since) {
@@ -160,20 +160,6 @@ public interface MailDesk {
         setPaused(paused, new EmailAddress(operator));
     }
 
-    /** @param oldestDueSeconds for how long a mail has been due that waits for no other */
-    record Stats(
-            int pending, int due, int sending, int published, int dead, int oldestDueSeconds, boolean paused,
-            Relay relay, Instant pausedSince) {
-
-        public Stats(
-                int pending, int due, int sending, int published, int dead, int oldestDueSeconds, boolean paused,
-                Relay relay) {
-            this(pending, due, sending, published, dead, oldestDueSeconds, paused, relay, null);
-        }
-    }
-
-    record Relay(RelayState state, Instant since, String lastError) {}
-
     Stats stats();
 
     /** @param waiting mails that were due in this minute and have not left */
@@ -241,14 +227,6 @@ public interface MailDesk {
     /** Returns the captured emails in this transaction, if the store keeps any. */
     default Optional<CaptureRepository> captures() {
         return Optional.empty();
-    }
-
-    /** @param reply with which a relay said that the address does not exist */
-    record Suppression(String address, String reply, Instant suppressedAt, UUID mailId) {
-
-        public Suppression(String address, String reply, Instant suppressedAt) {
-            this(address, reply, suppressedAt, null);
-        }
     }
 
     Page<Suppression> suppressions(Page.Request page);

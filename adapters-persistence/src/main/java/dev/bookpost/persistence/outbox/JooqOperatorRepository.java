@@ -16,19 +16,19 @@ import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.Act;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
-import dev.bookpost.domain.outbox.MailDesk.DeadGroup;
-import dev.bookpost.domain.outbox.MailDesk.DeadMail;
-import dev.bookpost.domain.outbox.MailDesk.Minute;
-import dev.bookpost.domain.outbox.MailDesk.Overview;
-import dev.bookpost.domain.outbox.MailDesk.Stats;
-import dev.bookpost.domain.outbox.MailDesk.Suppression;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorRepository.Act;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadGroup;
+import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
+import dev.bookpost.domain.outbox.OperatorRepository.Minute;
+import dev.bookpost.domain.outbox.OperatorRepository.Overview;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Stats;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
@@ -61,7 +61,7 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jooq.types.DayToSecond;
 
-public record JooqMailDesk(DSLContext db) implements MailDesk {
+public record JooqOperatorRepository(DSLContext db) implements OperatorRepository {
 
     private static final Condition IS_DEAD = EMAIL_OUTBOX.STATE.eq(nameOf(MailState.DEAD));
     private static final Condition WAITS = ClaimQueries.IS_WAITING;
@@ -112,7 +112,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     }
 
     private static Condition isOneOf(Set<MailState> states) {
-        return isNullOr(states, any -> EMAIL.STATE.in(any.stream().map(JooqMailDesk::nameOf).toList()));
+        return isNullOr(states, any -> EMAIL.STATE.in(any.stream().map(JooqOperatorRepository::nameOf).toList()));
     }
 
     static Condition matches(EmailQuery query) {
@@ -263,7 +263,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .where(OUTBOX_ACT.EXACT_KIND.isNull())
                 .orderBy(OUTBOX_ACT.AT.desc())
                 .limit(limit)
-                .fetch(JooqMailDesk::toAct);
+                .fetch(JooqOperatorRepository::toAct);
     }
 
     @Override
@@ -295,7 +295,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     public Optional<Act> latestAct(UUID mailId) {
         return db.selectFrom(OUTBOX_ACT)
                 .where(OUTBOX_ACT.ID.eq(select(EMAIL.ACT).from(EMAIL).where(EMAIL.ID.eq(mailId))))
-                .fetchOptional(JooqMailDesk::toAct);
+                .fetchOptional(JooqOperatorRepository::toAct);
     }
 
     private static Act toAct(OutboxActRecord row) {

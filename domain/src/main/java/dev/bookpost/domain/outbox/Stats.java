@@ -1,0 +1,37 @@
+package dev.bookpost.domain.outbox;
+
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The size of the queue, and the state of sending.
+ *
+ * @param oldestDueSeconds how long the oldest due email has been waiting, unless it waits for an earlier one of its group
+ * @param relay the worst state that a dispatcher reports
+ * @param pausedSince null unless sending is paused
+ */
+@NullMarked
+public record Stats(
+        int pending,
+        int due,
+        int sending,
+        int published,
+        int dead,
+        int oldestDueSeconds,
+        boolean paused,
+        Relay relay,
+        @Nullable Instant pausedSince) {
+
+    public Stats(
+            int pending,
+            int due,
+            int sending,
+            int published,
+            int dead,
+            int oldestDueSeconds,
+            boolean paused,
+            Relay relay) {
+        this(pending, due, sending, published, dead, oldestDueSeconds, paused, relay, null);
+    }
+}
