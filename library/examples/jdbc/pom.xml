@@ -12,7 +12,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>dev.bookpost</groupId><artifactId>bookpost-outbox</artifactId><version>0.12.0</version></dependency>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>bookpost-outbox</artifactId><version>0.13.0</version></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.17</version></dependency>
   </dependencies>

@@ -19,7 +19,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <dependency><groupId>dev.bookpost</groupId><artifactId>bookpost-outbox</artifactId><version>0.12.0</version></dependency>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>bookpost-outbox</artifactId><version>0.13.0</version></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-rest</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-agroal</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-jdbc-postgresql</artifactId></dependency>

@@ -38,7 +38,7 @@ import org.w3c.dom.Document;
 @Tag("packages")
 class BundleTest {
 
-    private static final String VERSION = "0.12.0";
+    private static final String VERSION = "0.13.0";
     private static final List<String> ARTIFACTS =
             List.of("bookpost-outbox", "bookpost-outbox-spring-boot-starter", "bookpost-outbox-testkit");
     private static final List<String> JARS = List.of(".jar", "-sources.jar", "-javadoc.jar");

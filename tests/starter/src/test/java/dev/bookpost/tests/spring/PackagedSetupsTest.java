@@ -406,7 +406,7 @@ class PackagedSetupsTest extends PackagedJobFixture {
     @Test
     void java_17_can_load_the_check_that_refuses_it_and_gradle_is_told_the_same() throws IOException {
         String base = PublishedLibrary.REPOSITORY
-                + "/dev/bookpost/bookpost-outbox-spring-boot-starter/0.12.0/bookpost-outbox-spring-boot-starter-0.12.0";
+                + "/dev/bookpost/bookpost-outbox-spring-boot-starter/0.13.0/bookpost-outbox-spring-boot-starter-0.13.0";
         try (ZipFile jar = new ZipFile(base + ".jar")) {
             byte[] check = jar.getInputStream(jar.getEntry("dev/bookpost/spring/JavaVersion.class"))
                     .readAllBytes();

@@ -317,7 +317,7 @@ class PackagedStarterTest {
     })
     void an_artifact_has_a_self_contained_pom_with_sources_and_javadoc(String artifact, String type)
             throws IOException {
-        String base = "%s/dev/bookpost/bookpost-%2$s/0.12.0/bookpost-%2$s-0.12.0"
+        String base = "%s/dev/bookpost/bookpost-%2$s/0.13.0/bookpost-%2$s-0.13.0"
                 .formatted(PublishedLibrary.REPOSITORY, artifact);
 
         assertThat(Files.readString(Path.of(base + ".pom")))
