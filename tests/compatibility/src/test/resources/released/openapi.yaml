@@ -571,9 +571,11 @@ paths:
       operationId: receiveWebhook
       tags: [Outbox]
       summary: Receive a provider's delivery events
-      description: The provider signs the request, or sends the webhook secret as a Basic password. The limit is 1 MiB.
+      description: >-
+        The provider signs the request, or sends the webhook secret as a Basic password. The limit is 1 MiB. If the events cannot be stored
+        now, the answer is 503. For Brevo it is 429, because Brevo drops an event after a 503.
       security: []
-      parameters: [{ name: provider, in: path, required: true, schema: { type: string, enum: [ses, resend, postmark] } }]
+      parameters: [{ name: provider, in: path, required: true, schema: { type: string, enum: [ses, resend, postmark, sendgrid, brevo, mailgun, mailjet] } }]
       responses:
         '200': { description: 'Stored, or ignored because it is a repeat or concerns no email of ours' }
         default: { $ref: '#/components/responses/Refused' }
@@ -871,7 +873,8 @@ paths:
       summary: Edit or extend a pass (operators, front desk)
       description: >-
         Missing fields stay as they are, and null removes a date. `visits` is the total, and cannot be less than the
-        visits already used. Bookings already charged to the pass stay. A revoked pass cannot be edited.
+        visits already used. `resourceIds` replaces the list, and an empty list or null covers all resources. Bookings
+        already charged to the pass stay. A revoked pass cannot be edited.
       parameters:
         - { $ref: '#/components/parameters/Id' }
         - { name: passId, in: path, required: true, schema: { type: string } }
@@ -1697,6 +1700,7 @@ components:
         visits: { type: integer }
         validFrom: { type: [string, 'null'], format: date }
         validUntil: { type: [string, 'null'], format: date }
+        resourceIds: { type: [array, 'null'], items: { $ref: '#/components/schemas/Id' } }
     Pass:
       type: object
       required: [id, memberId, remaining, visits, resourceIds, revoked]
