@@ -1,5 +1,6 @@
 package dev.bookpost.http;
 
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Typed;
@@ -76,8 +77,8 @@ public final class HttpServer implements AutoCloseable {
                 }
             });
             config.routes.before(pages::refuseOtherSites);
-            new MemberApi(useCases.members(), useCases.accounts(), members).addTo(config.routes);
-            new ResourceApi(useCases.resources(), useCases.members()).addTo(config.routes);
+            new MemberApi(useCases, members).addTo(config.routes);
+            new ResourceApi(useCases).addTo(config.routes);
             new StudioApi(useCases, limits, settings.publicUrl()).addTo(config.routes);
             new BookingApi(useCases, limits).addTo(config.routes);
             // The first matching route wins, so these go after /api/members/me and before /api/outbox/{id}.

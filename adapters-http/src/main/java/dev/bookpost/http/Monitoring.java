@@ -16,13 +16,8 @@ import java.util.function.BooleanSupplier;
  * For those who watch from afar: health and metrics.
  *
  * @param database whether it can be read and written
- * @param dispatcher false while a dispatcher of this process is stuck
  */
-public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metrics, BooleanSupplier dispatcher) {
-
-    public Monitoring(BooleanSupplier database, PrometheusMeterRegistry metrics) {
-        this(database, metrics, () -> true);
-    }
+public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metrics, DispatcherHealth dispatcher) {
 
     /** On a port of its own. */
     public AutoCloseable serve(String host, int port) {
@@ -49,37 +44,36 @@ public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metri
     }
 
     private void live(Context ctx) {
-        boolean mustStayUp = toleratesStall()
-                || dispatcher instanceof DispatcherHealth health && health.hasUnwrittenResults().getAsBoolean();
-        answer(ctx, dispatcher.getAsBoolean() ? Map.of() : Map.of("dispatcher", "stuck"), mustStayUp);
+        boolean mustStayUp = dispatcher.servesRequests() || dispatcher.hasUnwrittenResults().getAsBoolean();
+        answer(ctx, isStuck() ? Map.of("dispatcher", "stuck") : Map.of(), mustStayUp);
     }
 
     private void ready(Context ctx) {
-        answer(ctx, dispatcher.getAsBoolean()
-                ? Map.of("database", database.getAsBoolean() ? "ok" : "cannot be read")
-                : Map.of("dispatcher", "stuck", "database", "not responding"), toleratesStall());
+        answer(ctx, isStuck()
+                ? Map.of("dispatcher", "stuck", "database", "not responding")
+                : Map.of("database", database.getAsBoolean() ? "ok" : "cannot be read"), dispatcher.servesRequests());
     }
 
     private void sending(Context ctx) {
-        answer(ctx, dispatcher.getAsBoolean() ? Map.of() : Map.of("dispatcher", "stuck"), false);
+        answer(ctx, isStuck() ? Map.of("dispatcher", "stuck") : Map.of(), false);
     }
 
-    private boolean toleratesStall() {
-        return dispatcher instanceof DispatcherHealth health && health.servesRequests();
+    private boolean isStuck() {
+        return dispatcher.stuck().getAsBoolean();
     }
 
     private void answer(Context ctx, Map<String, String> checked, boolean toleratesStall) {
         boolean healthy = checked.values().stream().allMatch("ok"::equals);
         Map<String, String> parts = new HashMap<>(checked);
-        if (healthy && dispatcher instanceof DispatcherHealth health && health.stalled().getAsBoolean()) {
+        if (healthy && dispatcher.stalled().getAsBoolean()) {
             parts.put("dispatcher", "stalled");
             healthy = toleratesStall;
         }
-        if (dispatcher instanceof DispatcherHealth health && health.capture() != CaptureMode.OFF) {
-            parts.put("capture", health.capture().name());
+        if (dispatcher.capture() != CaptureMode.OFF) {
+            parts.put("capture", dispatcher.capture().name());
         }
-        if (healthy && ctx.path().endsWith("/sending") && dispatcher instanceof DispatcherHealth health) {
-            int delayed = health.delayedEmails().getAsInt();
+        if (healthy && ctx.path().endsWith("/sending")) {
+            int delayed = dispatcher.delayedEmails().getAsInt();
             if (delayed > 0) {
                 parts.put("delayedEmails", String.valueOf(delayed));
             }

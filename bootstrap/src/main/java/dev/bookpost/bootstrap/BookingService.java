@@ -5,15 +5,9 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingNotifications;
-import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.Branding;
 import dev.bookpost.application.booking.Reminders;
-import dev.bookpost.application.booking.Resources;
-import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.events.internal.WebhookDelivery;
-import dev.bookpost.application.internal.UseCaseFactory;
-import dev.bookpost.application.member.Accounts;
-import dev.bookpost.application.member.Members;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Staff;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
@@ -30,7 +24,6 @@ import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.http.legacy.LegacyRoutes;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.http.pages.InboxPages;
@@ -78,43 +71,33 @@ final class BookingService {
                 new BookingNotifications(settings.operatorsMail, confirmedEmailOnly, clock), reminders, clock);
         Approvals approvals =
                 new Approvals(transactions, reminders, settings.operatorsMail, confirmedEmailOnly, clock, lifecycle);
-        Branding branding = new Branding(transactions, preview);
-        useCases = new UseCases(
-                new Members(transactions, approvals, passwords, clock),
-                new Accounts(transactions, reminders, passwords, clock, lifecycle),
-                new Resources(transactions, reminders, clock, lifecycle),
-                new Bookings(transactions, approvals, reminders, clock),
-                approvals,
-                new Mails(transactions, preview, settings.relayCheck()),
-                branding,
-                clock);
-        UseCaseFactory factory = useCases.factory();
+        useCases = new UseCases(transactions, approvals, passwords, preview, settings.relayCheck(), clock);
         addFirstOperator(settings, new Staff(transactions, passwords));
         running.every(Duration.ofSeconds(5), () -> transactions.run(approvals::expireHolds));
         running.every(Duration.ofSeconds(1), () -> reminders.refreshQueued(transactions, REMINDER_BATCH));
         running.every(Duration.ofSeconds(5), useCases.waitlists()::review);
-        running.every(Duration.ofSeconds(15), factory.announcements()::sendDue);
+        running.every(Duration.ofSeconds(15), useCases.announcements()::sendDue);
         running.every(Duration.ofMinutes(1), useCases.resources()::returnClosedVisits);
         running.every(Duration.ofHours(1), useCases.accounts()::forget);
-        running.every(Duration.ofHours(1), factory.calls()::cleanUp);
-        running.every(Duration.ofHours(1), factory.events()::removeExpired);
-        settings.eventWebhook.open(clock).map(running::add).ifPresent(endpoint -> startWebhook(factory, endpoint));
+        running.every(Duration.ofHours(1), useCases.calls()::cleanUp);
+        running.every(Duration.ofHours(1), useCases.events()::removeExpired);
+        settings.eventWebhook.open(clock).map(running::add).ifPresent(this::startWebhook);
     }
 
-    private void startWebhook(UseCaseFactory factory, WebhookEndpoint endpoint) {
-        WebhookDelivery delivery = new WebhookDelivery(factory.events(), endpoint);
+    private void startWebhook(WebhookEndpoint endpoint) {
+        WebhookDelivery delivery = new WebhookDelivery(useCases.events(), endpoint);
         delivery.start();
         running.every(Duration.ofSeconds(1), delivery::deliverDue);
         running.add(delivery); // Closed first, so that a long backlog does not hold up a shutdown.
         running.every(
                 Duration.ofSeconds(5),
-                () -> oldestEventSeconds.set(factory.webhookMonitor().oldestSeconds()));
+                () -> oldestEventSeconds.set(useCases.webhookMonitor().oldestSeconds()));
         String alertUrl = settings.delivery.alertWebhookUrl;
         AlertChannel channel = alertUrl == null
                 ? null
                 : new WebhookAlertChannel(URI.create(alertUrl), settings.publicUrl + "/studio/api");
-        AlertPoster alerts = new AlertPoster(channel, factory.events().clock());
-        running.every(Duration.ofSeconds(15), () -> factory.webhookMonitor().postDueAlerts(alerts));
+        AlertPoster alerts = new AlertPoster(channel, useCases.events().clock());
+        running.every(Duration.ofSeconds(15), () -> useCases.webhookMonitor().postDueAlerts(alerts));
     }
 
     void addMetricsTo(MeterRegistry registry) {

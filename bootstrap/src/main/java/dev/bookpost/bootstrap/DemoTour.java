@@ -5,8 +5,7 @@ import dev.bookpost.application.demo.internal.SampleClasses;
 import dev.bookpost.application.demo.internal.Step;
 import dev.bookpost.application.demo.internal.TestMailServer;
 import dev.bookpost.application.demo.internal.Tour;
-import dev.bookpost.application.internal.UseCaseFactory;
-import dev.bookpost.http.UseCases;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.http.pages.InboxPages.Fault;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,13 +44,12 @@ record DemoTour(Inbox inbox, SampleAccounts.@Nullable Owner owner) implements Te
     }
 
     Tour create(UseCases useCases) {
-        UseCaseFactory factory = useCases.factory();
         return new Tour(
                 this,
                 new SampleAccounts(useCases.members(), owner),
                 new SampleClasses(useCases.resources(), useCases.bookings()),
-                factory.staffOperations().readOnly(),
-                factory.failureCleanup());
+                useCases.staffOperations().readOnly(),
+                useCases.failureCleanup());
     }
 
     @Override

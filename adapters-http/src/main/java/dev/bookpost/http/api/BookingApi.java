@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.bookpost.application.booking.Bookings.Wish;
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
@@ -22,7 +23,6 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.studio.internal.CalledOff;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.Limits;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.http.internal.ListFilters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -97,7 +97,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
         routes.get("/api/bookings/{id}/mails", ctx -> {
             Member reader = member(ctx);
             List<TrackedMail> mails = useCases.bookings().mails(reader, Request.id(ctx));
-            ctx.json(Map.of("items", MailJson.list(reader, mails, useCases.factory().deliveries())));
+            ctx.json(Map.of("items", MailJson.list(reader, mails, useCases.deliveries())));
         });
     }
 
@@ -175,7 +175,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
     }
 
     private Member member(Context ctx) {
-        return new Request(ctx).member(useCases.members());
+        return new Request(ctx).member(useCases);
     }
 
     static Faults faultsOf(Instant start, Instant end) {

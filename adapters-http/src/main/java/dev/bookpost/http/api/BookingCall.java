@@ -3,10 +3,10 @@ package dev.bookpost.http.api;
 import dev.bookpost.application.booking.internal.BookingResult;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.internal.BookingRequest;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.http.Limits;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.http.api.BookingApi.BookingJson;
 import io.javalin.http.Context;
 import java.util.UUID;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 record BookingCall(Context ctx, UseCases useCases, BookingRequest request) {
     /** Authenticates the caller. */
     static BookingCall of(Context ctx, UseCases useCases) {
-        Member caller = new Request(ctx).member(useCases.members());
-        return new BookingCall(ctx, useCases, useCases.factory().request(caller));
+        Member caller = new Request(ctx).member(useCases);
+        return new BookingCall(ctx, useCases, useCases.request(caller));
     }
 
     /** Acts as this member if the body had {@code memberAsked}. */
@@ -48,9 +48,7 @@ record BookingCall(Context ctx, UseCases useCases, BookingRequest request) {
         limits.countBooking(ctx, actor(), false);
         return request.hasUnconfirmedMailbox() && !changesNothing.getAsBoolean()
                 ? limits.countMail(
-                        ctx,
-                        useCases.factory().newcomers().addressToConfirm(actor()).value(),
-                        change)
+                        ctx, useCases.newcomers().addressToConfirm(actor()).value(), change)
                 : change.get();
     }
 

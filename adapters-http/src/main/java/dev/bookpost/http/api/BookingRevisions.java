@@ -1,8 +1,8 @@
 package dev.bookpost.http.api;
 
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.http.UseCases;
 import io.javalin.http.Context;
 import io.javalin.router.Endpoint;
 import java.util.stream.Stream;
@@ -21,7 +21,7 @@ record BookingRevisions(UseCases useCases) {
         if (expected == null || expected.equals("*") || route == null || !route.path.startsWith("/api/bookings/{id}")) {
             return;
         }
-        Member caller = new Request(ctx).member(useCases.members());
+        Member caller = new Request(ctx).member(useCases);
         int revision =
                 useCases.bookings().visit(caller, Request.id(ctx)).booking().revision();
         // A proxy that compresses the answer turns "1" into W/"1", which names the same revision.

@@ -1,6 +1,7 @@
 package dev.bookpost.http.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.notice.internal.Calls;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
@@ -11,7 +12,6 @@ import dev.bookpost.domain.studio.internal.CallRepository.Call;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.EmailState;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.http.api.MemberApi.MemberJson;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -65,7 +65,7 @@ record CallApi(UseCases useCases) {
 
     private void list(Context ctx) {
         Request request = new Request(ctx);
-        Member reader = request.member(useCases.members());
+        Member reader = request.member(useCases);
         int limit = request.page().limit();
         Filter filter = new Filter(null, request.query("resourceId", UUID::fromString), null, null, null);
         List<Call> open = calls().open(reader, filter, limit + 1);
@@ -80,7 +80,7 @@ record CallApi(UseCases useCases) {
 
     private void markAsTold(Context ctx) {
         Request request = new Request(ctx);
-        Member actor = request.member(useCases.members());
+        Member actor = request.member(useCases);
         List<String> entries = request.body(Told.class).entries();
         if (entries == null || entries.isEmpty()) {
             throw new Refusal(Map.of("entries", "fault.missing"));
@@ -96,6 +96,6 @@ record CallApi(UseCases useCases) {
     }
 
     private Calls calls() {
-        return useCases.factory().calls();
+        return useCases.calls();
     }
 }

@@ -6,6 +6,7 @@ import dev.bookpost.application.directory.internal.ImportChoices;
 import dev.bookpost.application.directory.internal.ImportFile;
 import dev.bookpost.application.directory.internal.ImportPlan;
 import dev.bookpost.application.directory.internal.Importer;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Refusal;
@@ -13,7 +14,6 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.Limits;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.http.api.MemberApi.MemberJson;
 import dev.bookpost.http.csv.CsvExport;
 import dev.bookpost.http.csv.MemberCsv;
@@ -64,7 +64,7 @@ record DirectoryApi(UseCases useCases, Limits limits) {
             throw Refusal.because(Code.UNSUPPORTED_MEDIA_TYPE, "fault.csv.type");
         }
         CsvTable table = new CsvTable(MemberCsv.readLimited(ctx.req().getInputStream()));
-        Importer importer = useCases.factory().importer();
+        Importer importer = useCases.importer();
         Function<ImportFile, ImportPlan> previewOrSave = file -> dryRun
                 ? importer.preview(actor, file, ImportChoices.UNATTENDED)
                 : importer.save(actor, file, ImportChoices.UNATTENDED, invite);
@@ -76,7 +76,7 @@ record DirectoryApi(UseCases useCases, Limits limits) {
         Changes body = new Request(ctx).body(Changes.class);
         Profile profile = new Profile(body.name(), body.phone(), body.locale(), null, null);
         Member member = MemberApi.parseEmailConfirmed(body.emailConfirmed())
-                ? useCases.factory().verifiedMembers().edit(actor, Request.id(ctx), body.email(), profile)
+                ? useCases.verifiedMembers().edit(actor, Request.id(ctx), body.email(), profile)
                 : useCases.directory().edit(actor, Request.id(ctx), body.email(), profile);
         ctx.json(json(member));
     }
@@ -108,7 +108,7 @@ record DirectoryApi(UseCases useCases, Limits limits) {
     }
 
     private CsvExport export(Context ctx) {
-        return new CsvExport(useCases.exports(), caller(ctx), new Texts(new Request(ctx).locale()));
+        return new CsvExport(useCases, caller(ctx), new Texts(new Request(ctx).locale()));
     }
 
     private static MemberJson json(Member member) {
@@ -116,6 +116,6 @@ record DirectoryApi(UseCases useCases, Limits limits) {
     }
 
     private Member caller(Context ctx) {
-        return new Request(ctx).member(useCases.members());
+        return new Request(ctx).member(useCases);
     }
 }

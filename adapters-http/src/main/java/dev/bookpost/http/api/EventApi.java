@@ -1,6 +1,6 @@
 package dev.bookpost.http.api;
 
-import dev.bookpost.http.UseCases;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.http.events.internal.EventJson;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -15,9 +15,8 @@ record EventApi(UseCases useCases) {
 
     private void list(Context ctx) {
         Request request = new Request(ctx);
-        useCases.factory()
-                .events()
-                .read(request.member(useCases.members()), request.page())
+        useCases.events()
+                .read(request.member(useCases), request.page())
                 .ifPresentOrElse(
                         page -> ctx.json(page.map(EventJson::of)),
                         () -> ctx.status(410)

@@ -3,9 +3,7 @@ package dev.bookpost.http.api;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.directory.MemberDirectory;
-import dev.bookpost.application.internal.UseCaseFactory;
-import dev.bookpost.application.member.Accounts;
-import dev.bookpost.application.member.Members;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Members.Session;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Faults;
@@ -18,7 +16,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.UUID;
 
-public record MemberApi(Members members, Accounts accounts, LimitedMembers limited) {
+public record MemberApi(UseCases useCases, LimitedMembers limited) {
 
     record SignUp(
             String email, String name, String password, String phone, String locale, String timeZone,
@@ -63,12 +61,12 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
         });
         routes.post("/api/members/reset", ctx -> {
             Reset body = new Request(ctx).body(Reset.class);
-            members.resetPassword(requireNonNullElse(body.token(), ""), requireNonNullElse(body.password(), ""));
+            useCases.members().resetPassword(requireNonNullElse(body.token(), ""), requireNonNullElse(body.password(), ""));
             ctx.status(204);
         });
         routes.post("/api/sessions", this::signIn);
         routes.delete("/api/sessions/current", ctx -> {
-            members.signOut(new Request(ctx).token());
+            useCases.members().signOut(new Request(ctx).token());
             ctx.status(204);
         });
 
@@ -83,14 +81,14 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
         routes.get("/api/members/me/mails", ctx -> {
             Member member = caller(ctx);
             ctx.json(MailJson.page(
-                    member, accounts.mails(member, new Request(ctx).longPage()), UseCaseFactory.of(members).deliveries()));
+                    member, useCases.accounts().mails(member, new Request(ctx).longPage()), useCases.deliveries()));
         });
 
-        routes.get("/api/members", ctx -> ctx.json(UseCaseFactory.of(members).memberList()
+        routes.get("/api/members", ctx -> ctx.json(useCases.memberList()
                 .page(caller(ctx), new ListFilters(ctx).members(), new Request(ctx).page())
                 .map(member -> MemberJson.of(member, member.phone()))));
         routes.delete("/api/members/{id}", ctx -> {
-            accounts.erase(caller(ctx), Request.id(ctx));
+            useCases.accounts().erase(caller(ctx), Request.id(ctx));
             ctx.status(204);
         });
     }
@@ -117,15 +115,15 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
     }
 
     private Member addByStaff(Request request, String email, Profile profile, boolean confirmed) {
-        Member actor = request.member(members);
+        Member actor = request.member(useCases);
         if (confirmed) {
-            return UseCaseFactory.of(members).verifiedMembers().add(actor, email, profile);
+            return useCases.verifiedMembers().add(actor, email, profile);
         }
-        MemberDirectory directory = UseCaseFactory.of(members).directory();
+        MemberDirectory directory = useCases.directory();
         if (email.isBlank()) {
             return request.markIfReplay(directory.addOrReplay(actor, email, profile, request.key()));
         }
-        Member invited = members.invite(actor, email, profile);
+        Member invited = useCases.members().invite(actor, email, profile);
         request.countInvitation(limited.limits(), email);
         return invited;
     }
@@ -168,6 +166,6 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
     }
 
     private Member caller(Context ctx) {
-        return new Request(ctx).member(members);
+        return new Request(ctx).member(useCases);
     }
 }

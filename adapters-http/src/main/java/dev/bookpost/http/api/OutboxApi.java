@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.bookpost.application.desk.Mails;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -14,7 +15,6 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.text.Typed;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.http.api.internal.StatsJson;
 import dev.bookpost.http.internal.IgnoredParameters;
 import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
@@ -116,12 +116,12 @@ public record OutboxApi(UseCases useCases) {
     }
 
     private void discardQueued(Context ctx) {
-        ctx.json(useCases.factory().staffOperations()
+        ctx.json(useCases.staffOperations()
                 .as(member(ctx), operations -> new Request(ctx).body(QueueDiscardRequest.class).run(operations)));
     }
 
     private Member member(Context ctx) {
-        return new Request(ctx).member(useCases.members());
+        return new Request(ctx).member(useCases);
     }
 
     private static UUID reference(Request request) {

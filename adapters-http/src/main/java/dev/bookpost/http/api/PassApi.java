@@ -3,13 +3,13 @@ package dev.bookpost.http.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.pass.Passes;
 import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.internal.Created;
 import dev.bookpost.http.Json;
-import dev.bookpost.http.UseCases;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.Map;
@@ -71,6 +71,6 @@ record PassApi(UseCases useCases) {
     }
 
     private Member caller(Context ctx) {
-        return new Request(ctx).member(useCases.members());
+        return new Request(ctx).member(useCases);
     }
 }

@@ -2,7 +2,7 @@ package dev.bookpost.http.api;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.member.Members;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
@@ -41,11 +41,11 @@ public record Request(Context ctx) {
     }
 
     /** @throws Refusal if nobody is signed in */
-    public Member member(Members members) {
+    public Member member(UseCases useCases) {
         if (ApiToken.isSecret(token())) {
-            return TokenAccess.authenticate(ctx, members, token());
+            return TokenAccess.authenticate(ctx, useCases.apiTokens(), token());
         }
-        return members.findBySession(token()).orElseThrow(() -> token().isEmpty() || token().length() == SESSION_LENGTH
+        return useCases.members().findBySession(token()).orElseThrow(() -> token().isEmpty() || token().length() == SESSION_LENGTH
                 ? new Refusal(Code.UNAUTHENTICATED)
                 : Refusal.because(Code.UNAUTHENTICATED, "fault.tokens.malformed"));
     }

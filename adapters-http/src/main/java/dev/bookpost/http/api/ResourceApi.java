@@ -7,13 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.bookpost.application.booking.ResourceForm;
-import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.StudioForm;
 import dev.bookpost.application.booking.internal.SlotSearch;
 import dev.bookpost.application.booking.internal.TypedDays;
-import dev.bookpost.application.internal.UseCaseFactory;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Access;
-import dev.bookpost.application.member.Members;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Booking;
@@ -31,7 +29,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** The studio, and what can be booked there. */
-public record ResourceApi(Resources resources, Members members) {
+public record ResourceApi(UseCases useCases) {
     private static final List<String> DAYS = List.of("firstDay", "lastDay");
 
 
@@ -41,26 +39,26 @@ public record ResourceApi(Resources resources, Members members) {
     record SlotJson(@JsonUnwrapped Slot slot, int free) {}
 
     public void addTo(RoutesConfig routes) {
-        routes.get("/api/studio", ctx -> ctx.json(StudioForm.of(resources.studio())));
+        routes.get("/api/studio", ctx -> ctx.json(StudioForm.of(useCases.resources().studio())));
         routes.patch("/api/studio", ctx -> {
-            Member operator = new Request(ctx).member(members);
+            Member operator = new Request(ctx).member(useCases);
             ObjectNode given = new Request(ctx).body(ObjectNode.class);
             ctx.json(StudioForm.of(
-                    resources.changeStudio(operator, present -> merge(ctx, present, given, StudioForm.class))));
+                    useCases.resources().changeStudio(operator, present -> merge(ctx, present, given, StudioForm.class))));
         });
         routes.get("/api/resources", this::list);
         routes.post("/api/resources", ctx -> {
-            Member operator = new Request(ctx).member(members);
+            Member operator = new Request(ctx).member(useCases);
             ObjectNode body = new Request(ctx).body(ObjectNode.class);
             ResourceForm form = merge(ctx, Map.of(), body.deepCopy().remove(DAYS), ResourceForm.class);
             TypedDays days = mergeDays(ctx, TypedDays.NONE, body);
             String key = Optional.ofNullable(ctx.header("Idempotency-Key"))
                     .filter(given -> !given.isEmpty())
                     .orElseGet(() -> UUID.randomUUID().toString());
-            Resource added = new Request(ctx).markIfReplay(resources.addOrReplay(operator, key, form, days));
+            Resource added = new Request(ctx).markIfReplay(useCases.resources().addOrReplay(operator, key, form, days));
             ctx.status(201).header("Location", "resources/" + added.id()).json(json(ctx, added));
         });
-        routes.get("/api/resources/{id}", ctx -> ctx.json(json(ctx, resources.get(Request.id(ctx)))));
+        routes.get("/api/resources/{id}", ctx -> ctx.json(json(ctx, useCases.resources().get(Request.id(ctx)))));
         routes.patch("/api/resources/{id}", ctx ->
                 ctx.json(json(ctx, change(ctx, new Request(ctx).body(ObjectNode.class)))));
         routes.delete("/api/resources/{id}", ctx -> {
@@ -73,10 +71,10 @@ public record ResourceApi(Resources resources, Members members) {
     private void list(Context ctx) {
         Request request = new Request(ctx);
         Page<Resource> page = new ListFilters(ctx).archived(() -> isStaff(request))
-                ? resources.archived(request.member(members), request.page())
-                : resources.list(request.page());
+                ? useCases.resources().archived(request.member(useCases), request.page())
+                : useCases.resources().list(request.page());
         List<Resource> current = page.items().stream()
-                .filter(resource -> !resource.ownRules().hasEnded(resources.clock().instant()))
+                .filter(resource -> !resource.ownRules().hasEnded(useCases.resources().clock().instant()))
                 .toList();
         boolean showsAll = current.size() == page.items().size() || isStaff(request);
         ctx.json((showsAll ? page : new Page<>(current, page.next())).map(resource -> json(ctx, resource)));
@@ -84,8 +82,8 @@ public record ResourceApi(Resources resources, Members members) {
 
     private Resource change(Context ctx, ObjectNode given) {
         Request request = new Request(ctx);
-        return resources.change(
-                request.member(members), Request.id(ctx),
+        return useCases.resources().change(
+                request.member(useCases), Request.id(ctx),
                 present -> merge(ctx, ResourceForm.of(present), given.deepCopy().remove(DAYS), ResourceForm.class),
                 present -> mergeDays(ctx, TypedDays.of(present), given));
     }
@@ -96,8 +94,8 @@ public record ResourceApi(Resources resources, Members members) {
 
     private void slots(Context ctx) {
         Integer minutes = ctx.queryParamAsClass("minutes", Integer.class).getOrNull();
-        Resource resource = resources.get(Request.id(ctx));
-        SlotSearch search = UseCaseFactory.of(members).slotSearch();
+        Resource resource = useCases.resources().get(Request.id(ctx));
+        SlotSearch search = useCases.slotSearch();
         SlotSearch.Query query = new SlotSearch.Query(ctx.queryParam("from"), ctx.queryParam("to"), minutes);
         UUID moving = new ListFilters(ctx).idUnlessEmpty("forBooking");
         List<FreeSlot> slots = moving == null
@@ -109,12 +107,12 @@ public record ResourceApi(Resources resources, Members members) {
     }
 
     private Booking booking(Context ctx, UUID id) {
-        return UseCaseFactory.of(members).request(new Request(ctx).member(members)).find(id).booking();
+        return useCases.request(new Request(ctx).member(useCases)).find(id).booking();
     }
 
     private boolean isStaff(Request request) {
         try {
-            Access.toRead(request.member(members));
+            Access.toRead(request.member(useCases));
             return true;
         } catch (Refusal notStaff) {
             return false;

@@ -1,7 +1,7 @@
 package dev.bookpost.http.api;
 
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.http.Limits;
-import dev.bookpost.http.UseCases;
 import io.javalin.config.RoutesConfig;
 import org.jspecify.annotations.NullMarked;
 

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.timetable.Timetable;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Typed;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.http.internal.ListFilters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -72,7 +72,7 @@ record TimetableApi(UseCases useCases) {
 
     private void cancel(Context ctx) {
         Request request = new Request(ctx);
-        Member actor = request.member(useCases.members());
+        Member actor = request.member(useCases);
         Cancellation body = request.body(Cancellation.class);
         Instant start = Faults.readOne("start", body.start(), null, "fault.instant", Typed::instant);
         Instant end = Faults.readOne("end", body.end(), null, "fault.instant", Typed::instant);
@@ -83,7 +83,7 @@ record TimetableApi(UseCases useCases) {
 
     private void substitute(Context ctx) {
         Request request = new Request(ctx);
-        Member actor = request.member(useCases.members());
+        Member actor = request.member(useCases);
         Substitute body = request.body(Substitute.class);
         BookingApi.faultsOf(body.start(), body.end()).refuse();
         useCases.timetable()

@@ -1,7 +1,5 @@
 package dev.bookpost.http.api;
 
-import dev.bookpost.application.internal.UseCaseFactory;
-import dev.bookpost.application.member.Members;
 import dev.bookpost.application.token.internal.ApiTokens;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Member;
@@ -22,10 +20,9 @@ final class TokenAccess {
     private TokenAccess() {}
 
     /** Returns the token's owner, with the token's role. */
-    static Member authenticate(Context ctx, Members members, String secret) {
+    static Member authenticate(Context ctx, ApiTokens tokens, String secret) {
         Endpoint matched = ctx.endpoints().matchedHttpEndpoint();
         String route = matched == null ? ctx.path() : matched.path;
-        ApiTokens tokens = UseCaseFactory.apiTokens(members);
         Member caller = tokens.authenticate(secret)
                 .filter(owner -> route.startsWith("/api/"))
                 .orElseThrow(() -> Refusal.because(Refusal.Code.UNAUTHENTICATED, "fault.tokens.ended"));

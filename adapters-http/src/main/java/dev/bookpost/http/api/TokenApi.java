@@ -2,12 +2,12 @@ package dev.bookpost.http.api;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.token.internal.ApiToken;
 import dev.bookpost.http.Limits;
-import dev.bookpost.http.UseCases;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Instant;
@@ -53,14 +53,14 @@ record TokenApi(UseCases useCases, Limits limits) {
         routes.post("/api/tokens", this::create);
         routes.get("/api/tokens", this::list);
         routes.delete("/api/tokens/{id}", ctx -> {
-            useCases.apiTokens().revoke(new Request(ctx).member(useCases.members()), Request.id(ctx));
+            useCases.apiTokens().revoke(new Request(ctx).member(useCases), Request.id(ctx));
             ctx.status(204);
         });
     }
 
     private void create(Context ctx) {
         Request request = new Request(ctx);
-        Member operator = request.member(useCases.members());
+        Member operator = request.member(useCases);
         Creation body = request.body(Creation.class);
         Instant expiresAt = Faults.readOne("expiresAt", body.expiresAt(), null, "fault.instant", Typed::instant);
         ApiToken token = useCases.apiTokens()
@@ -78,7 +78,7 @@ record TokenApi(UseCases useCases, Limits limits) {
     }
 
     private void list(Context ctx) {
-        List<ApiToken> all = useCases.apiTokens().list(new Request(ctx).member(useCases.members()));
+        List<ApiToken> all = useCases.apiTokens().list(new Request(ctx).member(useCases));
         ctx.json(Map.of(
                 "items", all.stream().map(token -> TokenJson.of(token, null)).toList()));
     }

@@ -2,9 +2,9 @@ package dev.bookpost.http.api;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.feed.Feed;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.http.UseCases;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.YearMonth;
@@ -75,6 +75,6 @@ record UpdatesApi(UseCases useCases, String publicUrl) {
     }
 
     private Member caller(Context ctx) {
-        return new Request(ctx).member(useCases.members());
+        return new Request(ctx).member(useCases);
     }
 }

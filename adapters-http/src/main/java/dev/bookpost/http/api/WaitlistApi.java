@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingWindow;
@@ -13,7 +14,6 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.Limits;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.http.internal.ListFilters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -106,6 +106,6 @@ record WaitlistApi(UseCases useCases, Limits limits) {
     }
 
     private Member caller(Context ctx) {
-        return new Request(ctx).member(useCases.members());
+        return new Request(ctx).member(useCases);
     }
 }

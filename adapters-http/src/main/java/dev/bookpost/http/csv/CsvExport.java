@@ -4,9 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.booking.Bookings.Visit;
-import dev.bookpost.application.directory.Exports;
 import dev.bookpost.application.directory.internal.MemberList;
-import dev.bookpost.application.internal.UseCaseFactory;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
@@ -44,7 +43,7 @@ import org.jspecify.annotations.NullMarked;
  * <p>An unknown status is not applied as a filter, and the response names it in {@code Bookpost-Ignored-Parameters}.
  */
 @NullMarked
-public record CsvExport(Exports exports, Member reader, Texts texts) {
+public record CsvExport(UseCases useCases, Member reader, Texts texts) {
     private static final int BATCH = 1_000;
     private static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
 
@@ -55,7 +54,7 @@ public record CsvExport(Exports exports, Member reader, Texts texts) {
             allMembers(ctx);
             return;
         }
-        MemberList list = UseCaseFactory.memberList(exports);
+        MemberList list = useCases.memberList();
         Page<Member> batch = list.page(reader, filter, new Page.Request(null, BATCH));
         CSVPrinter csv = open(ctx, "members.csv", texts.get("export.members.columns"));
         printMembers(csv, batch.items());
@@ -67,17 +66,17 @@ public record CsvExport(Exports exports, Member reader, Texts texts) {
     }
 
     private void allMembers(Context ctx) throws IOException {
-        List<Member> batch = exports.members(reader, null);
+        List<Member> batch = useCases.exports().members(reader, null);
         CSVPrinter csv = open(ctx, "members.csv", texts.get("export.members.columns"));
-        for (; !batch.isEmpty(); batch = exports.members(reader, batch.getLast())) {
+        for (; !batch.isEmpty(); batch = useCases.exports().members(reader, batch.getLast())) {
             printMembers(csv, batch);
         }
         csv.flush();
     }
 
     private void printMembers(CSVPrinter csv, List<Member> batch) throws IOException {
-        Map<UUID, List<Pass>> balances = exports.balances(reader, batch);
-        Map<UUID, Localized> resources = exports.resourceNames(reader);
+        Map<UUID, List<Pass>> balances = useCases.exports().balances(reader, batch);
+        Map<UUID, Localized> resources = useCases.exports().resourceNames(reader);
         for (Member member : batch) {
             List<Pass> passes = balances.getOrDefault(member.id(), List.of());
             print(
@@ -110,11 +109,11 @@ public record CsvExport(Exports exports, Member reader, Texts texts) {
     /** Exports the bookings that the request's filters select. */
     public void bookings(Context ctx) throws IOException {
         Filter filter = new ListFilters(ctx).exportedBookings();
-        Page<Visit> batch = exports.bookings(reader, filter, null);
+        Page<Visit> batch = useCases.exports().bookings(reader, filter, null);
         CSVPrinter csv = open(ctx, "bookings.csv", texts.get("export.bookings.columns"));
         printBookings(csv, batch);
         while (batch.next() != null) {
-            batch = exports.bookings(reader, filter, batch.next());
+            batch = useCases.exports().bookings(reader, filter, batch.next());
             printBookings(csv, batch);
         }
         csv.flush();

@@ -6,7 +6,7 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The state of this process's dispatchers. As a supplier, it tells whether they are responsive.
+ * The state of this process's dispatchers.
  *
  * @param stuck whether a call to the database has been blocking one for too long
  * @param stalled whether one has made no progress for a minute although emails are waiting
@@ -22,11 +22,4 @@ public record DispatcherHealth(
         BooleanSupplier hasUnwrittenResults,
         boolean servesRequests,
         CaptureMode capture,
-        IntSupplier delayedEmails)
-        implements BooleanSupplier {
-
-    @Override
-    public boolean getAsBoolean() {
-        return !stuck.getAsBoolean();
-    }
-}
+        IntSupplier delayedEmails) {}

@@ -3,6 +3,7 @@ package dev.bookpost.http.legacy;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Slot;
@@ -12,7 +13,6 @@ import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.Limits;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.http.api.MemberApi;
 import dev.bookpost.http.api.OutboxApi;
 import dev.bookpost.http.api.Request;
@@ -65,7 +65,7 @@ public record LegacyRoutes(UseCases useCases) implements HttpExtension {
             ctx.status(202);
             return;
         }
-        String address = useCases.factory().newcomers().addressToConfirm(member).value();
+        String address = useCases.newcomers().addressToConfirm(member).value();
         limits.countMail(ctx, address, () -> {
             useCases.members().resendConfirmation(member);
             return ctx.status(202);
@@ -114,6 +114,6 @@ public record LegacyRoutes(UseCases useCases) implements HttpExtension {
     }
 
     private Member caller(Context ctx) {
-        return new Request(ctx).member(useCases.members());
+        return new Request(ctx).member(useCases);
     }
 }

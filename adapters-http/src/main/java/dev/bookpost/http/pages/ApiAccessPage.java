@@ -50,7 +50,7 @@ record ApiAccessPage(Pages pages, Limits limits, boolean hasEventWebhook) {
     private void show(Context ctx, Form form, String secret) {
         Member operator = pages.member(form.page());
         Optional<WebhookMonitor.Status> webhook =
-                hasEventWebhook ? pages.factory().webhookMonitor().status(operator) : Optional.empty();
+                hasEventWebhook ? pages.useCases().webhookMonitor().status(operator) : Optional.empty();
         pages.render(
                 ctx,
                 "apiaccess.jte",
@@ -65,7 +65,7 @@ record ApiAccessPage(Pages pages, Limits limits, boolean hasEventWebhook) {
                 pages.useCases().apiTokens().revoke(operator, form.id("revoke"));
                 pages.go(ctx, PATH + "?done=tokenRevoked");
             } else if (form.has("retry")) {
-                pages.factory().webhookMonitor().retryNow(operator);
+                pages.useCases().webhookMonitor().retryNow(operator);
                 pages.go(ctx, PATH + "?done=webhookRetried");
             } else {
                 show(ctx, new Form(form.page(), Map.of(), null), create(ctx, form, operator));

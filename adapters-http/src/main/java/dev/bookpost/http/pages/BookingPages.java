@@ -134,7 +134,7 @@ public record BookingPages(Pages pages) {
 
         /** Returns the sessions that hold a seat for the visitor's own booking. It reads the database if the class has moved. */
         List<Slot> heldSeats() {
-            return isOwn() ? page().useCases().factory().ownHeldSeats().sessionsFor(new Visit(booking, resource, member)) : List.of();
+            return isOwn() ? page().useCases().ownHeldSeats().sessionsFor(new Visit(booking, resource, member)) : List.of();
         }
 
         /** Returns where to book this time again, if the request expired before it started. */
@@ -247,7 +247,7 @@ public record BookingPages(Pages pages) {
     }
 
     static BookingSummaries summariesOf(Pages pages) {
-        return pages.factory().summaries();
+        return pages.useCases().summaries();
     }
 
     private Booked booked(Context ctx) {
@@ -345,7 +345,7 @@ public record BookingPages(Pages pages) {
         Access.toRunDesk(actor);
         Long seenUpTo = ctx.formParamAsClass("seenUpTo", Long.class).getOrNull();
         try {
-            boolean isSent = pages.factory().currentDetails().send(actor, ResourcePages.id(ctx), seenUpTo);
+            boolean isSent = pages.useCases().currentDetails().send(actor, ResourcePages.id(ctx), seenUpTo);
             pages.go(ctx, "/bookings/" + ResourcePages.id(ctx) + (isSent ? "?done=emailed" : "?alreadyEmailed=1"));
         } catch (Refusal refusal) {
             pages.render(ctx, "booking.jte", booked(ctx, form.refused(ctx, refusal)));

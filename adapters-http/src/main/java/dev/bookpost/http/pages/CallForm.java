@@ -34,9 +34,9 @@ record CallForm(Pages pages) {
                     "fault.unreadable",
                     ids -> Stream.of(ids.split(",")).map(Long::valueOf).toList());
             if (form.has("resend")) {
-                pages.factory().currentDetails().sendForCall(actor, memberId);
+                pages.useCases().currentDetails().sendForCall(actor, memberId);
             } else {
-                pages.factory().calls().close(actor, memberId, entries);
+                pages.useCases().calls().close(actor, memberId, entries);
             }
             pages.go(
                     ctx, back + (back.contains("?") ? "&" : "?") + (form.has("resend") ? "done=emailed" : "done=told"));

@@ -120,7 +120,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                 : new Occupancy(resource, List.of());
         boolean full = willBeShown && !occupancy.fits(wish.slot());
         Optional<Booking> seatHolder = form.page().member()
-                .map(member -> pages.factory().ownHeldSeats().in(occupancy, member.id()).get(start));
+                .map(member -> pages.useCases().ownHeldSeats().in(occupancy, member.id()).get(start));
         boolean followsRefusedJoin = form.fields().isEmpty() && ctx.queryParam(Destination.NOT_JOINED) != null;
         return new Choice(form, resource, wish, moving, held, full, BookingPages.summariesOf(pages), followsRefusedJoin, seatHolder);
     }
@@ -146,7 +146,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
             boolean needsConfirmation = pages.useCases().approvals().confirmedEmailOnly();
             Arrival arrival = isKnown
                     ? new Arrival(pages.member(form.page()), false)
-                    : signIn.enter(ctx, form, needsConfirmation ? pages.factory().newcomers().postponedWelcome() : null);
+                    : signIn.enter(ctx, form, needsConfirmation ? pages.useCases().newcomers().postponedWelcome() : null);
             Member member = arrival.member();
             needsWelcome = arrival.signedUp() && needsConfirmation ? member : null;
             form = new Form(form.page().with(member), form.fields(), null);
@@ -184,7 +184,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                     ? pages.useCases().bookings().book(member, choice.wish())
                     : pages.useCases().bookings().rescheduleWith(
                             new ConsentFields(choice.form()).read(), member, choice.moving().booking().id(), choice.wish().slot());
-            boolean usesMailbox = unconfirmed && !pages.factory().request(member).isRepeat(choice.wish().requestKey());
+            boolean usesMailbox = unconfirmed && !pages.useCases().request(member).isRepeat(choice.wish().requestKey());
             pages.go(ctx, usesMailbox ? limits.countMail(ctx, mailbox(member), change) : change.get());
         } catch (Refusal refusal) {
             Choice choice = choice(ctx, form.refused(ctx, refusal));
@@ -192,12 +192,12 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
             Booked.change(pages, ctx, choice.moving(), aboutTime ? "taken.jte" : "book.jte", choice);
         } finally {
             if (needsWelcome != null) {
-                pages.factory().newcomers().sendWelcomeUnlessHeld(needsWelcome);
+                pages.useCases().newcomers().sendWelcomeUnlessHeld(needsWelcome);
             }
         }
     }
 
     private String mailbox(Member unconfirmed) {
-        return pages.factory().newcomers().addressToConfirm(unconfirmed).value();
+        return pages.useCases().newcomers().addressToConfirm(unconfirmed).value();
     }
 }

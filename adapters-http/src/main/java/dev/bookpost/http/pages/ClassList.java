@@ -147,7 +147,6 @@ record ClassList(
                         .anyMatch(slot ->
                                 slot.start().isAfter(page.now()) && !rules.isScheduled(slot) && !rules.isClosed(slot))
                 && !page.useCases()
-                        .factory()
                         .classMoves()
                         .list(page.member().orElseThrow(), resource.id())
                         .isEmpty();

@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.attendance.AttendanceRegister;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
@@ -15,7 +16,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.text.Typed;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -53,12 +53,12 @@ record ClassListPage(Pages pages) {
         Resource resource = id == null ? null : useCases.resources().get(id);
         Slot span = span(ctx);
         Filter filter = new Filter(null, id, null, span.start(), span.end());
-        Rosters.Roster roster = pages.factory().rosters().read(reader, filter, ctx.queryParam("cursor"));
+        Rosters.Roster roster = pages.useCases().rosters().read(reader, filter, ctx.queryParam("cursor"));
         boolean oneDay = span.length().compareTo(LONGEST_DAY) <= 0;
         Optional<Resource> single = Optional.ofNullable(oneDay ? resource : null);
         DeskForm desk = new DeskForm(useCases, reader, form);
-        int closedBookings = pages.factory().closedBookings().count(reader, id, span);
-        Rosters.Seating seating = single.map(one -> pages.factory().rosters().seating(reader, one, span))
+        int closedBookings = pages.useCases().closedBookings().count(reader, id, span);
+        Rosters.Seating seating = single.map(one -> pages.useCases().rosters().seating(reader, one, span))
                 .orElse(Rosters.Seating.UNKNOWN);
         List<ClassList.Row> rows = rows(form, reader, roster.visits());
         List<Waitlists.WaitingMember> waiting = oneDay ? useCases.waitlists().list(reader, filter) : List.of();
@@ -119,7 +119,7 @@ record ClassListPage(Pages pages) {
             }
             case "cancelClosed" ->
                 here + "&cancelled="
-                        + pages.factory()
+                        + pages.useCases()
                                 .closedBookings()
                                 .cancel(actor, resource.getOrNull(), span, form.typed("reason"));
             case "" -> {

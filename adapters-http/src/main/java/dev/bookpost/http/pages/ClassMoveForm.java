@@ -50,7 +50,7 @@ record ClassMoveForm(Pages pages) {
                         field -> WeeklyTime.parse(field.substring(FIELD.length())),
                         field -> WeeklyTime.parse(form.typed(field)),
                         (first, repeated) -> first));
-        ClassMoves.Result result = pages.factory().classMoves().move(actor, id, moves);
+        ClassMoves.Result result = pages.useCases().classMoves().move(actor, id, moves);
         String reasons = result.stayed().entrySet().stream()
                 .map(left -> "&left." + left.getKey() + "=" + left.getValue())
                 .collect(Collectors.joining());
@@ -60,13 +60,13 @@ record ClassMoveForm(Pages pages) {
     private void announce(Context ctx) {
         Form form = Form.of(pages.page(ctx), ctx);
         UUID id = ResourcePages.id(ctx);
-        pages.factory().announcements().decide(pages.member(form.page()), id, form.has("send"));
+        pages.useCases().announcements().decide(pages.member(form.page()), id, form.has("send"));
         pages.go(ctx, "/studio/resources/" + id + (form.has("send") ? "?done=announced" : ""));
     }
 
     private void announceAll(Context ctx) {
         Form form = Form.of(pages.page(ctx), ctx);
-        pages.factory().announcements().decide(pages.member(form.page()), null, form.has("send"));
+        pages.useCases().announcements().decide(pages.member(form.page()), null, form.has("send"));
         pages.go(ctx, "/studio/resources" + (form.has("send") ? "?saved=announced" : ""));
     }
 

@@ -50,7 +50,7 @@ record CourseView(Page page, Course course, Slot session) {
         return dates.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new CourseOffer(
-                        this, page.useCases().factory().courseDates().check(course.resource(), dates, page.member())));
+                        this, page.useCases().courseDates().check(course.resource(), dates, page.member())));
     }
 
     List<Slot> otherTimes() {

@@ -1,6 +1,7 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.Bookings.Wish;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page.Request;
 import dev.bookpost.domain.Refusal;
@@ -14,7 +15,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberQuery;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.internal.Register;
-import dev.bookpost.http.UseCases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +107,7 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
             return;
         }
         Occupancy occupancy = useCases.resources().occupancy(resourceId, slot);
-        if (useCases.factory().ownHeldSeats().in(occupancy, member.id()).containsKey(slot.start())) {
+        if (useCases.ownHeldSeats().in(occupancy, member.id()).containsKey(slot.start())) {
             throw new Refusal(Code.WRONG_STATE, Map.of("again", "book.held.seat"), List.of());
         }
     }

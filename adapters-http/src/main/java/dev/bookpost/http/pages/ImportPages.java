@@ -76,7 +76,7 @@ record ImportPages(Pages pages) {
     /** Errors are shown on the preview, because choosing other columns may be all that is needed. */
     private void saveOrPreview(Context ctx, Form query, ImportForm input, String packed) {
         Member actor = pages.member(query.page());
-        Importer importer = pages.factory().importer();
+        Importer importer = pages.useCases().importer();
         boolean saving = query.has("save") && !ctx.isMultipart();
         Form form = input.form();
         DateQuestion question = null;
@@ -160,6 +160,6 @@ record ImportPages(Pages pages) {
 
     private CsvExport export(Context ctx) {
         Page page = pages.page(ctx);
-        return new CsvExport(pages.useCases().exports(), pages.member(page), page.texts());
+        return new CsvExport(pages.useCases(), pages.member(page), page.texts());
     }
 }

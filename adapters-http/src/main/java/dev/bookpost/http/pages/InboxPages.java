@@ -95,7 +95,7 @@ public record InboxPages(Pages pages, Inbox inbox) {
             throw new Refusal(Code.FORBIDDEN);
         }
         Fault fault = Faults.readOne("fault", ctx.formParam("fault"), Fault.NONE, "fault.unreadable", Fault::valueOf);
-        FailureCleanup cleanup = pages.factory().failureCleanup();
+        FailureCleanup cleanup = pages.useCases().failureCleanup();
         inbox.pretend().accept(Fault.NONE, "");
         cleanup.run();
         if (fault != Fault.NONE) {

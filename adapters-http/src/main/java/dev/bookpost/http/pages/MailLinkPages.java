@@ -91,7 +91,7 @@ public record MailLinkPages(Pages pages) {
         String password = ctx.formParam("password"); // first, so that an unreadable form is reported as such
         Members members = pages.useCases().members();
         Proof proof = members.read(Purpose.valueOf(link.name()), token);
-        Destination destination = new Destination(pages.factory().newcomers());
+        Destination destination = new Destination(pages.useCases().newcomers());
         Optional<String> planned = members.returnPath(token).or(() -> destination.bookingAwaitingConfirmation(proof.member()));
         boolean isFirstPassword = password != null && members.hasNoPassword(proof.member().email().value());
         Form form = Form.of(pages.page(ctx), ctx);
@@ -126,13 +126,13 @@ public record MailLinkPages(Pages pages) {
 
     /** Returns the page that shows the result, or nothing if the member has declined. */
     private Optional<String> joinIfAccepted(Member member, RequestedWaitlist waitlist, Form form) {
-        pages.factory().newcomers().dropWaitlistRequest(member);
+        pages.useCases().newcomers().dropWaitlistRequest(member);
         if (waitlist.isDeclinedIn(form)) {
             return Optional.empty();
         }
         // A request that was made after this page had opened is not accepted, so the next page asks about it.
         boolean joined = waitlist.acceptedIn(form)
-                .map(request -> pages.factory().newcomers().join(member, request))
+                .map(request -> pages.useCases().newcomers().join(member, request))
                 .orElse(false);
         return Optional.of(Destination.afterJoining(waitlist.request(), joined));
     }

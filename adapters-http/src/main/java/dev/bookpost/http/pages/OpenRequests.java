@@ -16,7 +16,7 @@ record OpenRequests(Page page, List<Card> shown, boolean hasMore) {
     static OpenRequests read(Pages pages, Form form) {
         Page page = form.page();
         List<PendingRequests.Request> found =
-                pages.factory().pendingRequests().first(pages.member(page), MAX_SHOWN + 1, page.texts());
+                pages.useCases().pendingRequests().first(pages.member(page), MAX_SHOWN + 1, page.texts());
         List<Card> shown = found.stream()
                 .limit(MAX_SHOWN)
                 .map(request -> new Card(Booked.ofRequest(pages, form, request.visit()), request.description()))

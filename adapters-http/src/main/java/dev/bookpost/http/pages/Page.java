@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.demo.internal.Tour;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Resource;
@@ -18,7 +19,6 @@ import dev.bookpost.domain.studio.internal.CalledOff;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
-import dev.bookpost.http.UseCases;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;

@@ -2,7 +2,7 @@ package dev.bookpost.http.pages;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.internal.UseCaseFactory;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Members.Session;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -17,7 +17,6 @@ import dev.bookpost.http.ConsoleOnly;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.LimitedMembers;
 import dev.bookpost.http.Problem;
-import dev.bookpost.http.UseCases;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -101,10 +100,6 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
 
     private static String pathAndQuery(Context ctx) {
         return ctx.path() + (ctx.queryString() == null ? "" : "?" + ctx.queryString());
-    }
-
-    UseCaseFactory factory() {
-        return useCases.factory();
     }
 
     static String encode(String parameter) {

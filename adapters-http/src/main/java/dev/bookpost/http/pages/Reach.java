@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.notice.internal.CurrentDetails;
 import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.domain.booking.Booking;
@@ -17,7 +18,6 @@ import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.text.Times;
-import dev.bookpost.http.UseCases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,7 @@ record Reach(UseCases useCases, Page page) {
             default -> "outage.stopped";
         };
         return Optional.ofNullable(key)
-                .or(() -> !page.consoleOnly() && useCases.factory().calls().isAnyDelayed(reader())
+                .or(() -> !page.consoleOnly() && useCases.calls().isAnyDelayed(reader())
                         ? Optional.of("outage.delayed")
                         : Optional.empty())
                 .map(state -> page.text(state) + " " + page.text("outage.text"));
@@ -90,11 +90,11 @@ record Reach(UseCases useCases, Page page) {
                 filter.memberId(),
                 requireNonNullElse(filter.from(), page.now()),
                 filter.to());
-        return useCases.factory().calls().withoutWorkingAddress(reader(), upcoming, wanted);
+        return useCases.calls().withoutWorkingAddress(reader(), upcoming, wanted);
     }
 
     CallList toCall(Filter filter) {
-        List<CallRepository.Call> open = useCases.factory().calls().open(reader(), filter, MAX_CALLS + 1);
+        List<CallRepository.Call> open = useCases.calls().open(reader(), filter, MAX_CALLS + 1);
         List<UUID> resourceIds = open.stream()
                 .flatMap(call -> call.changes().stream())
                 .map(CallRepository.Change::resourceId)
@@ -102,12 +102,10 @@ record Reach(UseCases useCases, Page page) {
                 .toList();
         Map<UUID, Resource> resources = useCases.resources().getAll(resourceIds).stream()
                 .collect(Collectors.toMap(Resource::id, resource -> resource));
-        Map<UUID, Member> relatives = useCases.factory()
-                .calls()
+        Map<UUID, Member> relatives = useCases.calls()
                 .familyContacts(
                         reader(), open.stream().map(call -> call.member().id()).toList());
-        Set<String> suppressed = useCases.factory()
-                .currentDetails()
+        Set<String> suppressed = useCases.currentDetails()
                 .suppressedAmong(
                         open.stream().map(call -> call.member().email()).toList());
         return new CallList(
@@ -178,12 +176,12 @@ record Reach(UseCases useCases, Page page) {
 
     /** Returns what staff can email about a resource or, with null, about all of them. */
     Announcements.Offer newDetails(@Nullable UUID resourceId) {
-        return useCases.factory().announcements().offer(reader(), resourceId);
+        return useCases.announcements().offer(reader(), resourceId);
     }
 
     /** Returns why the current details of a booking cannot be emailed. */
     Optional<CurrentDetails.Obstacle> obstacleToEmailing(Booking booking, Member member) {
-        return useCases.factory().currentDetails().obstacle(booking, member);
+        return useCases.currentDetails().obstacle(booking, member);
     }
 
     private Member reader() {

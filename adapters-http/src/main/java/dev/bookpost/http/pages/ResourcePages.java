@@ -145,7 +145,7 @@ public record ResourcePages(Pages pages) {
                 : occupancy.without(moving == null ? null : moving.booking().id()).freeOn(first, end, minutes, page.now());
         Set<Instant> held = page.member()
                 .filter(member -> moving == null)
-                .map(member -> pages.factory().ownHeldSeats().in(occupancy, member.id()).keySet())
+                .map(member -> pages.useCases().ownHeldSeats().in(occupancy, member.id()).keySet())
                 .orElse(Set.of());
         LocalDate firstFree = free.stream()
                 .findFirst()

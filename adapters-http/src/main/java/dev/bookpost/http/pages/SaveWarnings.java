@@ -53,7 +53,7 @@ record SaveWarnings(Form form) {
     }
 
     private EditWarnings warnings() {
-        return form.page().useCases().factory().editWarnings();
+        return form.page().useCases().editWarnings();
     }
 
     private Resources resources() {

@@ -91,7 +91,7 @@ record ServiceConsole(
     }
 
     private void answer(Console.Route route) {
-        send(ctx, pages.factory().staffOperations().as(member, operations -> handle(route, operations)));
+        send(ctx, pages.useCases().staffOperations().as(member, operations -> handle(route, operations)));
     }
 
     private static void send(Context ctx, ConsoleResponse response) {
@@ -159,9 +159,7 @@ record ServiceConsole(
 
     @Override
     public ResendEmailsUseCase resends(Operations operations) {
-        return process()
-                .connections()
-                .applyTo(pages.factory().resends(preview()).as(operations.operator()));
+        return process().connections().applyTo(pages.useCases().resends().as(operations.operator()));
     }
 
     /** The studio's logo is the one image that a preview may fetch. */
@@ -200,7 +198,7 @@ record ServiceConsole(
     public Map<String, String> names(List<TrackedMail> emails) {
         return process()
                 .connections()
-                .call(() -> pages.factory().staffOperations().recipientNames(emails));
+                .call(() -> pages.useCases().staffOperations().recipientNames(emails));
     }
 
     @Override

@@ -143,8 +143,8 @@ public record SettingsPages(Pages pages) {
         return new LeftBehind(
                 pages.useCases().timetable().offSchedule(reader, resource),
                 pages.useCases().timetable().countOffSchedule(reader, resource),
-                pages.factory().classMoves().list(reader, resource.id()),
-                pages.factory().classMoves().leftOutByDays(reader, resource), ClassMoveForm.result(query));
+                pages.useCases().classMoves().list(reader, resource.id()),
+                pages.useCases().classMoves().leftOutByDays(reader, resource), ClassMoveForm.result(query));
     }
 
     /** @param save does it, and returns the address of the result */

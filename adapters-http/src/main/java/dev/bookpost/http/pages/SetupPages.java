@@ -145,7 +145,7 @@ public record SetupPages(Pages pages) {
 
     private void sendTest(Context ctx, Form form) {
         Member operator = pages.member(form.page());
-        pages.factory().staffOperations().as(operator, operations -> {
+        pages.useCases().staffOperations().as(operator, operations -> {
             operations.log().add(ActionLog.OtherChange.TESTED);
             return true;
         });

@@ -1,5 +1,6 @@
 package dev.bookpost.http.pages;
 
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.internal.TeacherTimes;
 import dev.bookpost.application.timetable.internal.TeacherTimes.OpenTime;
@@ -8,7 +9,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Typed;
-import dev.bookpost.http.UseCases;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -36,7 +36,7 @@ record TeacherForm(String name, List<OpenTime> otherTimes) {
 
     static TeacherForm of(Pages pages, Member reader, Resource resource, Slot session) {
         UseCases useCases = pages.useCases();
-        TeacherTimes times = useCases.factory().teacherTimes();
+        TeacherTimes times = useCases.teacherTimes();
         return new TeacherForm(
                 useCases.timetable().teacher(resource, session),
                 reader.role().runsDesk() ? times.besides(reader, resource, session) : List.of());

@@ -104,7 +104,7 @@ record TimetablePages(Pages pages) {
         List<Visit> upcoming = page.member().stream()
                 .flatMap(member -> pages.useCases().bookings().upcoming(member).stream())
                 .toList();
-        List<OwnHeldSeats.Seat> held = pages.factory().ownHeldSeats().among(upcoming);
+        List<OwnHeldSeats.Seat> held = pages.useCases().ownHeldSeats().among(upcoming);
         return lessons.stream()
                 .map(lesson -> upcoming.stream()
                         .map(Visit::booking)
@@ -196,7 +196,7 @@ record TimetablePages(Pages pages) {
                         classLink(page, time.resource(), time.slot())))
                 .toList();
         Set<String> flagged = offSchedule.stream().map(Entry::link).collect(Collectors.toSet());
-        Stream<Entry> appointments = pages.factory().rosters().appointments(reader, first).stream()
+        Stream<Entry> appointments = pages.useCases().rosters().appointments(reader, first).stream()
                 .filter(time -> !flagged.contains(classLink(page, time.resource(), time.slot())))
                 .map(time -> forStaff(page, time, shared));
         return Stream.of(

@@ -16,7 +16,7 @@ record Unconfirmed(Page page, Member member) {
     }
 
     private Newcomers newcomers() {
-        return page.useCases().factory().newcomers();
+        return page.useCases().newcomers();
     }
 
     /** It reads the database. */

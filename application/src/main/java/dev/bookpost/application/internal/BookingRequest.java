@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * One API request about bookings: who sent it, and whom it acts as. For example:
  *
  * <pre>{@code
- * BookingRequest request = factory.request(desk).askedBy(annId, window);
+ * BookingRequest request = useCases.request(desk).askedBy(annId, window);
  * bookings.bookAndView(request.callerId(), request.actor(), wish, window, allowOverlap, passId);
  * }</pre>
  */

@@ -4,12 +4,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingNotifications;
-import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.Branding;
 import dev.bookpost.application.booking.Reminders;
-import dev.bookpost.application.booking.Resources;
-import dev.bookpost.application.desk.Mails;
-import dev.bookpost.application.member.Accounts;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.application.studio.StudioLifecycle;
@@ -17,12 +13,13 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
-import dev.bookpost.http.UseCases;
+import dev.bookpost.http.internal.DispatcherHealth;
 import dev.bookpost.http.legacy.LegacyRoutes;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.tests.Browser;
@@ -127,22 +124,17 @@ public final class TestStudio implements AutoCloseable {
                 StudioLifecycle.create(new BookingNotifications(desk, confirmedEmailOnly, clock), reminders, clock);
         Approvals approvals = new Approvals(transactions, reminders, desk, confirmedEmailOnly, clock, lifecycle);
         MailPreview noPreview = (mail, part) -> Optional.empty();
-        useCases = new UseCases(
-                new Members(transactions, approvals, passwords, clock),
-                new Accounts(transactions, reminders, passwords, clock, approvals.lifecycle()),
-                new Resources(transactions, reminders, clock, lifecycle),
-                new Bookings(transactions, approvals, reminders, clock),
-                approvals,
-                new Mails(transactions, noPreview, null),
-                new Branding(transactions, noPreview),
-                clock);
+        useCases = new UseCases(transactions, approvals, passwords, noPreview, null, clock);
         server = serve("https://studio.example");
         visitor = new Client("http://127.0.0.1:" + server.port(), null);
         operator = person("Owner", Role.OPERATOR);
     }
 
     public HttpServer serve(String publicUrl) {
-        Monitoring monitoring = new Monitoring(() -> true, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+        Monitoring monitoring = new Monitoring(
+                () -> true,
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
+                new DispatcherHealth(() -> false, () -> false, () -> false, true, CaptureMode.OFF, () -> 0));
         return new HttpServer(
                 new HttpSettings("127.0.0.1", 0, null, "", throttleFactor, publicUrl),
                 useCases,

@@ -3,6 +3,7 @@ package dev.bookpost.tests.attendance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.application.pass.Passes;
 import dev.bookpost.domain.Refusal;
@@ -13,7 +14,6 @@ import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.TestStudio;
 import java.time.Duration;

@@ -341,7 +341,7 @@ class EmailConfirmedTest {
         Member owner = STUDIO.operator.member();
         String email = TestStudio.newEmail();
         return switch (kind) {
-            case "new" -> STUDIO.useCases.factory().verifiedMembers().add(owner, email, SAM);
+            case "new" -> STUDIO.useCases.verifiedMembers().add(owner, email, SAM);
             case "invited" -> MEMBERS.invite(owner, email, SAM);
             case "no address" -> STUDIO.useCases.directory().add(owner, "", SAM, email);
             case "unconfirmed" -> MEMBERS.signUp(email, TestStudio.PASSWORD, SAM);

@@ -197,7 +197,7 @@ class FeedCopyPropertyTest {
     }
 
     private void moveClass() {
-        ClassMoves moves = STUDIO.useCases.factory().classMoves();
+        ClassMoves moves = STUDIO.useCases.classMoves();
         Member owner = STUDIO.operator.member();
         moves.move(
                 owner,
@@ -216,7 +216,7 @@ class FeedCopyPropertyTest {
         STUDIO.transactions.run(STUDIO.useCases.approvals()::expireHolds);
         STUDIO.useCases.waitlists().review();
         STUDIO.useCases.resources().returnClosedVisits();
-        STUDIO.useCases.factory().announcements().sendDue();
+        STUDIO.useCases.announcements().sendDue();
         copy.assertExact(CLOCK.now, "at " + CLOCK.now);
     }
 

@@ -69,8 +69,8 @@ class ConcurrentRequestsTest {
 
     @Test
     void the_member_who_asked_is_found_without_waiting() {
-        assertDoesNotWait(() ->
-                STUDIO.useCases.factory().request(STUDIO.operator.member()).askedBy(kimId, BookingWindow.ENFORCED));
+        assertDoesNotWait(
+                () -> STUDIO.useCases.request(STUDIO.operator.member()).askedBy(kimId, BookingWindow.ENFORCED));
     }
 
     @Test

@@ -171,7 +171,7 @@ class CurrentDetailsPropertyTest extends DeskFixture {
 
     private Client.Answer moveClass() {
         Client.Answer answer = edit("'archived': false, " + hours(10));
-        ClassMoves moves = STUDIO.useCases.factory().classMoves();
+        ClassMoves moves = STUDIO.useCases.classMoves();
         Map<WeeklyTime, WeeklyTime> chosen = moves.list(DESK.member(), yoga).stream()
                 .limit(1)
                 .collect(Collectors.toMap(

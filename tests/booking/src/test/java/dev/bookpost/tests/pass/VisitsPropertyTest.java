@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.internal.WeeklyTime;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.pass.Passes;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.application.timetable.internal.ClosedBookings;
@@ -13,7 +14,6 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.TestStudio;
 import java.time.Duration;

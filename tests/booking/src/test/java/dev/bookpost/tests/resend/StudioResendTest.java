@@ -123,7 +123,7 @@ class StudioResendTest {
         OWNER.post("/api/bookings/" + book() + "/cancel", "").expect(200);
         for (int round = 0; round < 2; round++) { // the first correction is wrong too
             UUID failed = deliverAndBounce(BounceType.HARD);
-            STUDIO.useCases.factory().calls().cleanUp();
+            STUDIO.useCases.calls().cleanUp();
             assertThat(DESK.page("/studio/day")).contains("1 person to call");
             correctAddress(member);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.internal.WeeklyTime;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.notice.internal.Calls;
 import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.application.timetable.internal.ClassMoves;
@@ -14,7 +15,6 @@ import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.TestStudio;
 import java.time.Duration;

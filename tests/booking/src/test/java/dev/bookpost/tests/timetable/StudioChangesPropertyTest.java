@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.internal.WeeklyTime;
+import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.application.notice.internal.Calls;
 import dev.bookpost.application.pass.Passes;
@@ -16,7 +17,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.events.FeedCopy;

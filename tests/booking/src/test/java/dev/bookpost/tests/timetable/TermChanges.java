@@ -147,7 +147,7 @@ final class TermChanges {
     }
 
     private void moveBookings(UUID id) {
-        ClassMoves moves = studio.useCases.factory().classMoves();
+        ClassMoves moves = studio.useCases.classMoves();
         moves.move(
                 owner,
                 id,

@@ -22,7 +22,6 @@ import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
-import dev.bookpost.http.UseCases;
 import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.Set;
@@ -32,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pages, templates and routes only call use cases. {@code UseCaseFactory} builds them. */
+/** Pages, templates and routes only call use cases. {@code UseCases} builds them. */
 class PagesAndRoutesTest {
     private static final Set<Class<?>> DATABASE_PORTS = Set.of(
             Transactions.class,
@@ -44,8 +43,6 @@ class PagesAndRoutesTest {
             OperatorStore.class);
 
     private static final ArchRule RULE = noClasses()
-            .that()
-            .doNotBelongToAnyOf(UseCases.class)
             .should()
             .accessTargetWhere(describe("a use case is built", PagesAndRoutesTest::buildsUseCase))
             .orShould()
