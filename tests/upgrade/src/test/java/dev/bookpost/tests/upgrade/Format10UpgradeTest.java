@@ -161,7 +161,8 @@ class Format10UpgradeTest extends Format9UpgradeTest {
             assertThat(database.count("booking")).isEqualTo(bookings);
             Client.Answer remaining = withToken("http://127.0.0.1:" + service.httpPort(), "front_desk")
                     .get("/api/members/" + passes.at("/0/memberId").asText() + "/passes");
-            UpgradeTest.assertContains("passes", remaining.expect(200).json().path("items"), passes);
+            RecordedAnswers.assertContains(
+                    "passes", remaining.expect(200).json().path("items"), passes);
         }
     }
 

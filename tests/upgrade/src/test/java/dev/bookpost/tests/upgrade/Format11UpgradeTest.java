@@ -65,7 +65,7 @@ class Format11UpgradeTest extends Format11Contract {
             JsonNode answers = expected("answers");
 
             assertThat(expected("bookings")).hasSize(14).allMatch(id -> answers.has("/api/bookings/" + id.asText()));
-            UpgradeTest.assertSameAnswers(studio.service().operator(), answers);
+            RecordedAnswers.assertSameAnswers(studio.service().operator(), answers);
         }
     }
 

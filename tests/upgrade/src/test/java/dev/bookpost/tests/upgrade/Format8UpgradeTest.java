@@ -38,7 +38,7 @@ class Format8UpgradeTest extends Format7UpgradeTest {
     @Test
     void api_tokens_keep_their_roles_and_ended_ones_are_refused() throws IOException {
         try (TestService service = start(release().load())) {
-            UpgradeTest.assertContains(
+            RecordedAnswers.assertContains(
                     "tokens",
                     service.operator().get("/api/tokens").expect(200).json().path("items"),
                     release().expectations().path("listedTokens"));
@@ -269,7 +269,7 @@ class Format8UpgradeTest extends Format7UpgradeTest {
     private static void assertStartsWith(List<JsonNode> events, List<JsonNode> expected) {
         assertThat(expected).isNotEmpty().hasSizeLessThanOrEqualTo(events.size());
         for (int i = 0; i < expected.size(); i++) {
-            UpgradeTest.assertContains("event " + i, events.get(i), expected.get(i));
+            RecordedAnswers.assertContains("event " + i, events.get(i), expected.get(i));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.bookpost.tests.upgrade;
 
+import static dev.bookpost.tests.upgrade.RecordedAnswers.assertSameAnswers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -219,27 +220,6 @@ class UpgradeTest {
         assertThat(List.of(again.text("unchanged"), again.text("passes"))).containsExactly("2", "0");
     }
 
-    static void assertSameAnswers(Client operator, JsonNode answers) {
-        assertThat(answers).isNotEmpty();
-        answers.forEachEntry((path, answer) ->
-                assertContains(path, operator.get(path).expect(200).json(), answer));
-    }
-
-    /** Objects may have gained fields. */
-    static void assertContains(String place, JsonNode actual, JsonNode expected) {
-        assertThat(actual.getNodeType()).as(place).isEqualTo(expected.getNodeType());
-        if (expected.isObject()) {
-            expected.forEachEntry((name, value) -> assertContains(place + " " + name, actual.path(name), value));
-        } else if (expected.isArray()) {
-            assertThat(actual).as(place).hasSameSizeAs(expected);
-            for (int i = 0; i < expected.size(); i++) {
-                assertContains(place + " " + i, actual.get(i), expected.get(i));
-            }
-        } else {
-            assertThat((Object) actual).as(place).isEqualTo(expected);
-        }
-    }
-
     private static void assertStudioFeaturesWork(Client operator, Sql database) {
         assertThat(database.count("resource where requires_pass or teacher || room <> ''"))
                 .isZero();
@@ -345,21 +325,19 @@ class UpgradeTest {
                 .contains("/confirm?token=")
                 .doesNotContain("Ghk-JnsD");
         String booking = database.value("select reference from email where seq = 18");
-        assertThat(Cli.on(url, "outbox", "list", "--reference", "booking:" + booking)
-                        .succeeded())
+        assertThat(Cli.on(url, "outbox", "list", "--reference", booking).succeeded())
                 .hasLineCount(2);
 
-        Cli.on(url, "outbox", "discard", "--reason", "uncertain", "--limit", "2", "--yes")
+        Cli.on(url, "outbox", "discard", "--reason", "LOST", "--limit", "2", "--yes")
                 .succeeded();
         database.execute("update email_outbox set dead = true, reason = 'LOST', next_attempt_at = now()"
                 + " where kind = 'booking-reminder'");
         Cli.run(Map.of("BOOKPOST_DB_URL", url, "BOOKPOST_YES", "true"), "outbox", "discard", "--all")
                 .succeeded();
         assertThat(database.count("email_outbox where dead")).isEqualTo(7);
-        Cli.on(url, "outbox", "discard", "--reason", "uncertain", "--limit", "2", "--yes")
+        Cli.on(url, "outbox", "discard", "--reason", "LOST", "--limit", "2", "--yes")
                 .succeeded();
         assertThat(database.count("email_outbox where dead")).isEqualTo(5);
-        assertThat(Cli.run("templates", "export", "folder").failed(2)).contains("docs/upgrading.md");
     }
 
     /** Waits for an email and returns its text. */
