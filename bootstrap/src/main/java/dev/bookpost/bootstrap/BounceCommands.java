@@ -9,7 +9,6 @@ import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceRepository;
-import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.smtp.outbox.BounceParser;
 import java.io.IOException;
@@ -76,7 +75,7 @@ final class BounceCommands {
         }
         try (HikariDataSource pool = settings.open()) {
             RecordBounceUseCase useCase = useCase(settings.database(pool), Clock.systemUTC());
-            return process(inputs, report -> reasonFor(useCase.processDetailed(report)), json);
+            return process(inputs, report -> reasonFor(useCase.process(report)), json);
         } catch (IOException | RuntimeException e) {
             if (files != null) {
                 throw e;
@@ -98,15 +97,14 @@ final class BounceCommands {
     }
 
     /** The recorder returns a reason if it did not record the report. */
-    private static int process(List<String> files, Function<DetailedReport, Optional<String>> recorder, boolean json)
+    private static int process(List<String> files, Function<BounceReport, Optional<String>> recorder, boolean json)
             throws IOException {
         int exitCode = ExitCode.OK;
         List<Row> rows = new ArrayList<>();
         for (String file : files) {
             try {
-                for (DetailedReport detailed : parse(file)) {
-                    BounceReport report = detailed.report();
-                    Optional<String> reason = recorder.apply(detailed);
+                for (BounceReport report : parse(file)) {
+                    Optional<String> reason = recorder.apply(report);
                     rows.add(new Row(
                             file,
                             report.recipient(),
@@ -128,15 +126,15 @@ final class BounceCommands {
         return exitCode;
     }
 
-    private static List<DetailedReport> parse(String file) throws IOException {
+    private static List<BounceReport> parse(String file) throws IOException {
         if (file.equals(STANDARD_INPUT)) {
-            return BounceParser.parseDetailed(System.in);
+            return BounceParser.parse(System.in);
         }
         if (!Files.isReadable(Path.of(file))) {
             throw new IOException("The file does not exist or cannot be read.");
         }
         try (InputStream input = Files.newInputStream(Path.of(file))) {
-            return BounceParser.parseDetailed(input);
+            return BounceParser.parse(input);
         }
     }
 

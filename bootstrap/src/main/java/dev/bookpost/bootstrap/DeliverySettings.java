@@ -255,8 +255,15 @@ public final class DeliverySettings {
 
     SmtpOptions smtpOptions(Settings settings) {
         EmailAddress replyTo = mailReplyTo == null ? settings.mailFrom : mailReplyTo;
-        return new SmtpOptions(
-                finalReplyTimeout(settings), mailEnvelopeFrom, replyTo, tls(), oauth(), dkimKeys(settings.mailFrom));
+        return SmtpOptions.DEFAULT
+                .withFinalReplyTimeout(finalReplyTimeout(settings))
+                .withEnvelopeFrom(mailEnvelopeFrom)
+                .withReplyTo(replyTo)
+                .withTls(tls())
+                .withOAuth(oauth())
+                .withDkimKeys(dkimKeys(settings.mailFrom))
+                .withPipelining(smtpPipelining)
+                .withCombinedRecipients(smtpCombineRecipients);
     }
 
     private @Nullable SSLContext tls() {

@@ -6,7 +6,7 @@ import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.bootstrap.legacy.TemplatesCommand;
 import dev.bookpost.bootstrap.settings.Durations;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.smtp.MailStreams;
+import dev.bookpost.smtp.outbox.internal.mime.FastStreams;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -51,7 +51,7 @@ public final class Main implements IVersionProvider {
 
     public static void main(String[] arguments) {
         // Otherwise Jakarta Mail searches the class path for its encoders, many times for each email.
-        System.setProperty("jakarta.mail.util.StreamProvider", MailStreams.class.getName());
+        System.setProperty("jakarta.mail.util.StreamProvider", FastStreams.class.getName());
         System.exit(execute(System.getenv(), arguments));
     }
 

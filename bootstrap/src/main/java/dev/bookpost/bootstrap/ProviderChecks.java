@@ -26,7 +26,7 @@ final class ProviderChecks {
 
     private static RelayCheck.Result checkMailServer(
             Settings settings, ProviderChoice choice, EmailAddress recipient, Locale language) {
-        RelayCheck check =
+        SmtpRelayCheck check =
                 new SmtpRelayCheck(settings.relay(), settings.mailFrom, settings.outboxSendDeadline, choice.options());
         if (!settings.lacksMailServer) {
             return check.run(recipient, language);

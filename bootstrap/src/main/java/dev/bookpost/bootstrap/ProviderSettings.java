@@ -4,7 +4,6 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.internal.providers.Loopback;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.domain.outbox.internal.rules.AllowedRecipients;
-import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +44,6 @@ public final class ProviderSettings {
                 settings.delivery.smtpOptions(settings),
                 settings.delivery.smtpCa,
                 allowed(),
-                new SmtpFeatures(settings.delivery.smtpPipelining, settings.delivery.smtpCombineRecipients),
                 null,
                 settings.delivery.smtpMessagesPerConnection,
                 null);

@@ -27,7 +27,7 @@ final class RelayCommands {
             errors.forEach(error -> System.err.println("bookpost: " + error));
             return ExitCode.USAGE;
         }
-        List<ProviderCheck> checks = settings.relayCheck().runAll(recipient);
+        List<ProviderCheck> checks = settings.relayCheck().runAll(recipient, Locale.ENGLISH);
         for (int i = 0; i < checks.size(); i++) {
             ProviderCheck check = checks.get(i);
             String advice = new Texts(Locale.ENGLISH)

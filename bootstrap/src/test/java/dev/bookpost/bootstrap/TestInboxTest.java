@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import java.io.IOException;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Mixin;
@@ -17,7 +18,7 @@ class TestInboxTest {
         Settings settings = new Settings();
         settings.lacksMailServer = true;
 
-        RelayCheck.Result result = settings.relayCheck().run(new EmailAddress("ann@mail.example"));
+        RelayCheck.Result result = settings.relayCheck().run(new EmailAddress("ann@mail.example"), Locale.ENGLISH);
 
         assertThat(result.finding()).isEqualTo(RelayCheck.Finding.NOT_CONFIGURED);
         assertThat(result.reply().text()).contains("BOOKPOST_SMTP_HOST");
@@ -49,7 +50,7 @@ class TestInboxTest {
             settings.smtpSecurity = Security.NONE;
             settings.mailFrom = new EmailAddress("studio@mail.example");
 
-            RelayCheck.Result result = settings.relayCheck().run(new EmailAddress("ann@mail.example"));
+            RelayCheck.Result result = settings.relayCheck().run(new EmailAddress("ann@mail.example"), Locale.ENGLISH);
 
             assertThat(result.finding()).isEqualTo(RelayCheck.Finding.NOT_CONFIGURED);
             assertThat(inbox.mails()).map(mail -> mail.recipient()).containsExactly("ann@mail.example");

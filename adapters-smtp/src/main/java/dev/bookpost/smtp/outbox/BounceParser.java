@@ -6,9 +6,7 @@ import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
-import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
 import dev.bookpost.smtp.outbox.internal.bounces.BounceMessage;
 import dev.bookpost.smtp.outbox.internal.bounces.BounceText;
 import dev.bookpost.smtp.outbox.internal.bounces.TooComplexException;
@@ -33,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * error if the message exceeds 10 MiB, 10 levels of nesting, 100 parts, 10,000 header lines or 1 MiB of headers.
  */
 @NullMarked
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public final class BounceParser {
 
     /** The size of the largest message that is read. */
@@ -64,16 +61,6 @@ public final class BounceParser {
 
     /** Returns one report per recipient, or a single one of type {@code NONE} if the message is not a report. */
     public static List<BounceReport> parse(InputStream input) throws IOException {
-        return parseDetailed(input).stream().map(DetailedReport::report).toList();
-    }
-
-    /**
-     * Like {@link #parse}, with the details of each report.
-     *
-     * @hidden
-     */
-    @Internal
-    public static List<DetailedReport> parseDetailed(InputStream input) throws IOException {
         byte[] source = input.readNBytes(MAX_BYTES + 1);
         if (source.length > MAX_BYTES) {
             throw new LimitException("The message is larger than the limit of 10 MiB.");
@@ -81,12 +68,10 @@ public final class BounceParser {
         try {
             BounceMessage message = new BounceMessage(source);
             Instant time = message.timeOfAttempt();
-            List<DetailedReport> reports = read(message).stream()
-                    .map(each ->
-                            new DetailedReport(each.report(), each.details().at(time)))
-                    .toList();
+            List<BounceReport> reports =
+                    read(message).stream().map(report -> report.at(time)).toList();
             return reports.isEmpty()
-                    ? List.of(DetailedReport.of(new BounceReport(null, BounceType.NONE, null, List.of())))
+                    ? List.of(new BounceReport(null, BounceType.NONE, null, List.of(), BounceDetails.NONE))
                     : reports;
         } catch (TooComplexException e) {
             throw new LimitException(e.getMessage());
@@ -95,12 +80,12 @@ public final class BounceParser {
         }
     }
 
-    private static List<DetailedReport> read(BounceMessage message) throws MessagingException {
+    private static List<BounceReport> read(BounceMessage message) throws MessagingException {
         String feedbackType = field(message.report(), "Feedback-Type").toLowerCase(Locale.ROOT);
         if (!feedbackType.isEmpty()) {
             return complaint(message, feedbackType);
         }
-        List<DetailedReport> reports = deliveryStatus(message, message.report());
+        List<BounceReport> reports = deliveryStatus(message, message.report());
         if (reports.isEmpty() && isFromMailSystem(message)) {
             reports = deliveryStatus(message, message.explanation());
             return reports.isEmpty() ? freeText(message) : reports;
@@ -108,16 +93,15 @@ public final class BounceParser {
         return reports;
     }
 
-    private static List<DetailedReport> complaint(BounceMessage message, String feedbackType)
-            throws MessagingException {
+    private static List<BounceReport> complaint(BounceMessage message, String feedbackType) throws MessagingException {
         BounceType type = COMPLAINT_TYPES.contains(feedbackType) ? BounceType.COMPLAINT : BounceType.NONE;
         String recipient = firstAddress(field(message.report(), "Original-Rcpt-To"), field(message.original(), "To"));
-        return List.of(DetailedReport.of(new BounceReport(recipient, type, null, message.trackingCodes())));
+        return List.of(new BounceReport(recipient, type, null, message.trackingCodes(), BounceDetails.NONE));
     }
 
-    private static List<DetailedReport> deliveryStatus(BounceMessage message, String report) throws MessagingException {
+    private static List<BounceReport> deliveryStatus(BounceMessage message, String report) throws MessagingException {
         List<TrackingCode> codes = message.trackingCodes();
-        List<DetailedReport> reports = new ArrayList<>();
+        List<BounceReport> reports = new ArrayList<>();
         for (String block : report.split("\n\n+", MAX_RECIPIENTS + 1)) {
             String original = firstAddress(field(block, "Original-Recipient"));
             String recipient = firstAddress(field(block, "Final-Recipient"), field(block, "Original-Recipient"));
@@ -128,13 +112,12 @@ public final class BounceParser {
                 BounceType type =
                         failed ? BounceText.typeOfFailure(recipient, cause, message.explanation()) : BounceType.NONE;
                 String status = BounceText.statusOf(type, cause, diagnostic.isEmpty() ? ownText(message) : cause);
-                reports.add(new DetailedReport(
-                        new BounceReport(recipient, type, status, codes), BounceDetails.of(diagnostic, false, false)));
+                reports.add(
+                        new BounceReport(recipient, type, status, codes, BounceDetails.of(diagnostic, false, false)));
                 if (failed && original != null && !original.equals(recipient)) {
                     // The address that we sent to exists. It forwards to the one that failed.
-                    reports.add(new DetailedReport(
-                            new BounceReport(original, BounceType.SOFT, status, codes),
-                            BounceDetails.of(diagnostic, true, false)));
+                    reports.add(new BounceReport(
+                            original, BounceType.SOFT, status, codes, BounceDetails.of(diagnostic, true, false)));
                 }
             }
         }
@@ -151,7 +134,7 @@ public final class BounceParser {
     }
 
     /** We send to one recipient at a time, so the first address that is not ours or the server's is the one. */
-    private static List<DetailedReport> freeText(BounceMessage message) throws MessagingException {
+    private static List<BounceReport> freeText(BounceMessage message) throws MessagingException {
         String text = ownText(message);
         String quoted = message.original() + message.explanation().substring(text.length());
         String summary = message.subject() + " " + text.replaceAll("\\s+", " ");
@@ -166,8 +149,12 @@ public final class BounceParser {
         }
         BounceType type =
                 DELAY.matcher(summary).find() ? BounceType.NONE : BounceText.typeOfFailure(recipient.get(), text, text);
-        return List.of(DetailedReport.of(new BounceReport(
-                recipient.get(), type, BounceText.statusOf(type, text, text), message.trackingCodes())));
+        return List.of(new BounceReport(
+                recipient.get(),
+                type,
+                BounceText.statusOf(type, text, text),
+                message.trackingCodes(),
+                BounceDetails.NONE));
     }
 
     /** Returns the explanation without the original email that it may quote. */

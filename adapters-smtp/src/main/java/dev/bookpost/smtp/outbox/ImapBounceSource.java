@@ -2,9 +2,7 @@ package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceSource;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.providers.LoginRefusedException;
-import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Folder;
 import jakarta.mail.FolderClosedException;
@@ -43,7 +41,6 @@ import org.slf4j.LoggerFactory;
  * limits of {@link BounceParser}, or is not an email, is skipped at once.
  */
 @NullMarked
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public final class ImapBounceSource implements BounceSource {
 
     private static final Logger log = LoggerFactory.getLogger(ImapBounceSource.class);
@@ -90,14 +87,7 @@ public final class ImapBounceSource implements BounceSource {
     }
 
     @Override
-    public void read(Consumer<BounceReport> handler) throws IOException {
-        readDetailed(detailed -> handler.accept(detailed.report()));
-    }
-
-    /** @hidden */
-    @Internal
-    @Override
-    public synchronized void readDetailed(Consumer<DetailedReport> handler) throws IOException {
+    public synchronized void read(Consumer<BounceReport> handler) throws IOException {
         String password = oauth == null ? server.password() : oauth.get(System.nanoTime() + TIMEOUT.toNanos());
         // The session's own choice could be that of another Jakarta Mail implementation on the class path.
         try (Store store = new IMAPStore(session, null)) {
@@ -133,7 +123,7 @@ public final class ImapBounceSource implements BounceSource {
         }
     }
 
-    private void readMessages(ImapCommands imap, Consumer<DetailedReport> handler) throws MessagingException {
+    private void readMessages(ImapCommands imap, Consumer<BounceReport> handler) throws MessagingException {
         List<Long> uids = Stream.concat(unread.stream(), retries.keySet().stream())
                 .limit(MAX_PER_READ)
                 .toList();
@@ -178,7 +168,7 @@ public final class ImapBounceSource implements BounceSource {
     }
 
     /** Returns no reports for a message that was deleted, is over a limit or is not an email. */
-    private static List<DetailedReport> fetchReports(ImapCommands imap, long uid) throws MessagingException {
+    private static List<BounceReport> fetchReports(ImapCommands imap, long uid) throws MessagingException {
         if (imap.size(uid) > BounceParser.MAX_BYTES) {
             log.warn("Skipped message {} in the bounce mailbox: it is larger than 10 MiB", uid);
             return List.of();
@@ -186,7 +176,7 @@ public final class ImapBounceSource implements BounceSource {
         // Some servers only estimate the size, so the download is limited too.
         Optional<InputStream> content = imap.content(uid, BounceParser.MAX_BYTES + 1);
         try {
-            return content.isPresent() ? BounceParser.parseDetailed(content.get()) : List.of();
+            return content.isPresent() ? BounceParser.parse(content.get()) : List.of();
         } catch (IOException e) {
             log.warn("Skipped message {} in the bounce mailbox: {}", uid, e.getMessage());
             return List.of();

@@ -3,7 +3,6 @@ package dev.bookpost.smtp.outbox;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.runtime.IncompatibleLibraryError;
 import dev.bookpost.smtp.outbox.MessagePipeline.Repeatability;
 import jakarta.mail.MessagingException;
@@ -40,7 +39,6 @@ public final class MessageWriter {
     }
 
     /** Returns a writer for a provider that does not compare attempts, so that each text gets the encoding that suits it. */
-    @Internal
     public static MessageWriter withoutIdempotencyKey(
             Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
         return new MessageWriter(new MessagePipeline(composer, sender, options, Repeatability.WITHIN_RELEASE, false));

@@ -28,41 +28,23 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
     private final boolean combines;
     private final CombinedSends combined;
 
-    /** The deadline covers the whole send, including the wait for the final reply. */
-    public SmtpMailGateway(Relay relay, EmailAddress sender, Composer composer, Duration deadline) {
-        this(relay, sender, composer, deadline, SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO));
-    }
-
     /** @param sender the envelope sender, or null to use the From address of each message */
-    public SmtpMailGateway(
-            Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options) {
-        this(relay, sender, composer, deadline, options, SmtpProvider.of(relay));
-    }
-
-    /** For a server whose host does not show its provider, or whose provider needs settings. */
     public SmtpMailGateway(
             Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options,
             SmtpProvider provider) {
-        this(relay, sender, composer, deadline, options, provider, SmtpFeatures.DEFAULT);
-    }
-
-    /** For other features than the {@linkplain SmtpFeatures#DEFAULT default} ones. */
-    public SmtpMailGateway(
-            Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options,
-            SmtpProvider provider, SmtpFeatures features) {
-        this(relay, sender, composer, deadline, options, provider, features, System::nanoTime);
+        this(relay, sender, composer, deadline, options, provider, System::nanoTime);
     }
 
     SmtpMailGateway(
             Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options,
-            SmtpProvider provider, SmtpFeatures features, LongSupplier nanoTime) {
+            SmtpProvider provider, LongSupplier nanoTime) {
         this.provider = provider;
         this.relay = relay;
-        combines = features.combinedRecipients() && provider.takesCombinedRecipients();
+        combines = options.combinedRecipients() && provider.takesCombinedRecipients();
         Repeatability repeatability = provider.needsRepeatableMessages() ? Repeatability.ACROSS_RELEASES : Repeatability.NONE;
         messages = new MessagePipeline(composer, sender, options, repeatability, combines);
         connections = new SmtpConnectionPool(
-                relay, sender, deadline, options, provider, new Pipelining(features.pipelining(), nanoTime), nanoTime);
+                relay, sender, deadline, options, provider, new Pipelining(options.pipelining(), nanoTime), nanoTime);
         combined = new CombinedSends(messages, connections);
     }
 

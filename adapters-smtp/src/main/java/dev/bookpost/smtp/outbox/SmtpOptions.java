@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  *     from the gateway's sender and the two addresses differ
  * @param tls used instead of the JVM's trusted certificates
  * @param oauth used instead of a password
+ * @param pipelining whether MAIL, RCPT and DATA are sent together, if the server offers that
+ * @param combinedRecipients whether the emails of one message share a transaction. A provider whose events are matched
+ *     never gets one
  */
 @NullMarked
 public record SmtpOptions(
@@ -24,29 +27,51 @@ public record SmtpOptions(
         @Nullable EmailAddress replyTo,
         @Nullable SSLContext tls,
         @Nullable OAuthTokens oauth,
-        List<DkimKey> dkimKeys) {
+        List<DkimKey> dkimKeys,
+        boolean pipelining,
+        boolean combinedRecipients) {
 
     /** Waits ten minutes for the final reply, as RFC 5321 recommends in section 4.5.3.2.6. */
     public static final SmtpOptions DEFAULT =
-            new SmtpOptions(Duration.ofMinutes(10), null, null, null, null, List.of());
+            new SmtpOptions(Duration.ofMinutes(10), null, null, null, null, List.of(), true, false);
 
-    /** Returns these options with another timeout. */
-    public SmtpOptions withFinalReplyTimeout(Duration timeout) {
-        return new SmtpOptions(timeout, envelopeFrom, replyTo, tls, oauth, dkimKeys);
+    public SmtpOptions withFinalReplyTimeout(Duration finalReplyTimeout) {
+        return new SmtpOptions(
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
     }
 
-    /** Returns these options with XOAUTH2 authentication. */
-    public SmtpOptions withOAuth(OAuthTokens tokens) {
-        return new SmtpOptions(finalReplyTimeout, envelopeFrom, replyTo, tls, tokens, dkimKeys);
+    public SmtpOptions withEnvelopeFrom(@Nullable EmailAddress envelopeFrom) {
+        return new SmtpOptions(
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
     }
 
-    /** Returns these options with other trusted certificates. */
-    public SmtpOptions withTls(SSLContext context) {
-        return new SmtpOptions(finalReplyTimeout, envelopeFrom, replyTo, context, oauth, dkimKeys);
+    public SmtpOptions withReplyTo(@Nullable EmailAddress replyTo) {
+        return new SmtpOptions(
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
     }
 
-    /** Returns these options with another envelope sender. */
-    public SmtpOptions withEnvelopeFrom(@Nullable EmailAddress address) {
-        return new SmtpOptions(finalReplyTimeout, address, replyTo, tls, oauth, dkimKeys);
+    public SmtpOptions withTls(@Nullable SSLContext tls) {
+        return new SmtpOptions(
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+    }
+
+    public SmtpOptions withOAuth(@Nullable OAuthTokens oauth) {
+        return new SmtpOptions(
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+    }
+
+    public SmtpOptions withDkimKeys(List<DkimKey> dkimKeys) {
+        return new SmtpOptions(
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+    }
+
+    public SmtpOptions withPipelining(boolean pipelining) {
+        return new SmtpOptions(
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+    }
+
+    public SmtpOptions withCombinedRecipients(boolean combinedRecipients) {
+        return new SmtpOptions(
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
     }
 }

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
+import dev.bookpost.domain.outbox.internal.providers.ProviderMatch;
 import dev.bookpost.domain.outbox.internal.providers.SesSpelling;
 import dev.bookpost.domain.outbox.internal.providers.TrackingHeader;
 import dev.bookpost.domain.outbox.internal.providers.TrackingTag;
@@ -57,23 +58,13 @@ public final class SmtpProvider {
 
     /** Recognises the provider by the server's host or user name. */
     public static SmtpProvider of(Relay relay) {
-        return new SmtpProvider(Provider.ofSmtpServer(relay.host(), relay.user()), null);
+        return new SmtpProvider(
+                ProviderMatch.ofServer(relay.host(), relay.user()).selected(), null);
     }
 
-    /**
-     * Selects a provider by name.
-     *
-     * @param name {@code ses}, {@code resend}, {@code postmark}, {@code sendgrid}, {@code brevo}, {@code mailgun}, {@code mailjet}, or
-     *     {@code smtp} for any other server
-     * @param channel the configuration set of SES, or the message stream of Postmark
-     */
-    public static SmtpProvider named(String name, @Nullable String channel) {
-        if (channel != null && !channel.matches("[\\w-]+")) {
-            throw new IllegalArgumentException("A configuration set or stream has only letters, digits, - and _");
-        }
-        return new SmtpProvider(
-                Provider.withId(name).orElseThrow(() -> new IllegalArgumentException("Unknown provider: " + name)),
-                channel);
+    /** @param channel the configuration set of SES, or the message stream of Postmark */
+    public static SmtpProvider of(Provider provider, @Nullable String channel) {
+        return new SmtpProvider(provider, channel);
     }
 
     /** Returns a copy that is greeted with this name. With null, it is the default sender's domain, or this machine's name. */
@@ -125,7 +116,8 @@ public final class SmtpProvider {
             }
             // Resend has no tags over SMTP. Its events quote the tracking header.
             case RESEND -> message.setHeader("Resend-Idempotency-Key", request.idempotencyKey());
-            default -> addTrackingHeader(message, TrackingTag.valueFor(request.mail()));
+            case SENDGRID, BREVO, MAILGUN, MAILJET -> addTrackingHeader(message, TrackingTag.valueFor(request.mail()));
+            case CAPTURE, SMTP -> {}
         }
     }
 

@@ -2,15 +2,15 @@ package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.RelayCheck.Finding;
+import dev.bookpost.domain.outbox.RelayCheck.Result;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
-import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.outbox.internal.replies.RelayDenial;
 import dev.bookpost.domain.outbox.internal.providers.TestEmail;
+import dev.bookpost.domain.outbox.internal.replies.RelayDenial;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import dev.bookpost.smtp.outbox.internal.mime.Recipients;
 import jakarta.mail.Message;
@@ -28,38 +28,21 @@ import org.simplejavamail.converter.EmailConverter;
 import org.simplejavamail.email.EmailBuilder;
 
 /** Sends as a dispatcher does, and looks closer if that fails. */
-public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline, SmtpOptions options)
-        implements RelayCheck {
+public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline, SmtpOptions options) {
 
     private static final int GREETING_MILLIS = 3_000;
 
-    public SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline) {
-        this(relay, sender, deadline, SmtpOptions.DEFAULT);
-    }
-
-    @Override
-    public Result run(EmailAddress recipient) {
-        return run(recipient, Locale.ENGLISH);
-    }
-
-    @Internal
-    @Override
     public Result run(EmailAddress recipient, Locale language) {
         return run(recipient, SmtpProvider.of(relay), language);
     }
 
     /** Sends the test email with the headers that this provider needs. */
-    public Result run(EmailAddress recipient, SmtpProvider provider) {
-        return run(recipient, provider, Locale.ENGLISH);
-    }
-
-    /** Sends the test email in this language. */
-    @Internal
     public Result run(EmailAddress recipient, SmtpProvider provider, Locale language) {
         Mail mail = TestEmail.unstored(UUID.randomUUID(), "relay-test", recipient.value(), language, "");
         try (SmtpMailGateway gateway =
-                new SmtpMailGateway(relay, sender, this::compose, deadline, options, provider,
-                        new SmtpFeatures(false, false))) {
+                new SmtpMailGateway(
+                relay, sender, this::compose, deadline,
+                options.withPipelining(false).withCombinedRecipients(false), provider)) {
             SendOutcome outcome = gateway.send(mail);
             Reply reply = outcome.reply();
             boolean denied = reply != null && RelayDenial.matches(reply) && !SmtpReplies.concernsLogin(reply);

@@ -124,6 +124,6 @@ class ApplicationEmailTest {
     }
 
     private static SmtpOptions replyingTo(EmailAddress address) {
-        return new SmtpOptions(Duration.ZERO, null, address, null, null, List.of());
+        return SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO).withReplyTo(address);
     }
 }

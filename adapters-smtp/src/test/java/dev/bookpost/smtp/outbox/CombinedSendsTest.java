@@ -96,8 +96,7 @@ class CombinedSendsTest {
                 new EmailAddress("hello@shop.example"),
                 SmtpMailGatewayTest.PLAIN_TEXT,
                 Duration.ofSeconds(30),
-                SmtpOptions.DEFAULT,
-                SmtpProvider.of(relay),
-                new SmtpFeatures(true, true));
+                SmtpOptions.DEFAULT.withCombinedRecipients(true),
+                SmtpProvider.of(relay));
     }
 }

@@ -59,8 +59,9 @@ class DkimTest {
         generator.initialize(2048);
         rsa = generator.generateKeyPair();
         ed25519 = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-        options =
-                new SmtpOptions(Duration.ZERO, null, null, null, null, List.of(key(folder, rsa), key(folder, ed25519)));
+        options = SmtpOptions.DEFAULT
+                .withFinalReplyTimeout(Duration.ZERO)
+                .withDkimKeys(List.of(key(folder, rsa), key(folder, ed25519)));
     }
 
     @Test

@@ -244,6 +244,6 @@ class PipeliningTest {
 
     private static SmtpMailGateway gateway(ScriptedRelay server, boolean pipelines) {
         Relay relay = new Relay("127.0.0.1", server.port(), Security.NONE, null, null);
-        return SmtpMailGatewayTest.gateway(server, relay, new SmtpFeatures(pipelines, false));
+        return SmtpMailGatewayTest.gateway(server, relay, pipelines);
     }
 }

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -93,10 +93,10 @@ class RelaySecurityTest {
     void a_private_authority_is_trusted_and_the_name_is_still_checked(Security security, String host, boolean works)
             throws IOException {
         SSLContext.setDefault(javasOwn);
-        SmtpOptions options = new SmtpOptions(AMPLE, null, null, TrustedCertificates.read(certificate), null, List.of());
+        SmtpOptions options = SmtpOptions.DEFAULT.withFinalReplyTimeout(AMPLE).withTls(TrustedCertificates.read(certificate));
         EmailAddress studio = new EmailAddress("studio@hangang.example");
         try (ScriptedRelay relay = relay(security, null, null)) {
-            new SmtpRelayCheck(address(relay, security, host), studio, AMPLE, options).run(studio);
+            new SmtpRelayCheck(address(relay, security, host), studio, AMPLE, options).run(studio, Locale.ENGLISH);
             assertThat(relay.messages).hasValue(works ? 1 : 0);
         }
     }
@@ -107,7 +107,7 @@ class RelaySecurityTest {
         SmtpOptions options = SmtpOptions.DEFAULT.withTls(TrustedCertificates.readBesideDefaults(certificate));
         EmailAddress studio = new EmailAddress("studio@hangang.example");
         try (ScriptedRelay relay = relay(Security.TLS, null, null)) {
-            new SmtpRelayCheck(address(relay, Security.TLS, "relay.example"), studio, AMPLE, options).run(studio);
+            new SmtpRelayCheck(address(relay, Security.TLS, "relay.example"), studio, AMPLE, options).run(studio, Locale.ENGLISH);
             assertThat(relay.messages).hasValue(1);
         }
     }
@@ -222,8 +222,8 @@ class RelaySecurityTest {
     }
 
     private static Finding check(Relay relay, Duration deadline) {
-        return new SmtpRelayCheck(relay, new EmailAddress("studio@hangang.example"), deadline)
-                .run(new EmailAddress("minji@mail.example"))
+        return new SmtpRelayCheck(relay, new EmailAddress("studio@hangang.example"), deadline, SmtpOptions.DEFAULT)
+                .run(new EmailAddress("minji@mail.example"), Locale.ENGLISH)
                 .finding();
     }
 
@@ -245,7 +245,7 @@ class RelaySecurityTest {
     }
 
     private SendOutcome send(ScriptedRelay relay, Security security, String host) {
-        try (SmtpMailGateway gateway = gateway(relay, address(relay, security, host), SmtpFeatures.DEFAULT)) {
+        try (SmtpMailGateway gateway = gateway(relay, address(relay, security, host), true)) {
             return gateway.send(mail("minji@mail.example"));
         }
     }

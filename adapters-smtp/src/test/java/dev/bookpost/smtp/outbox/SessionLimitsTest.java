@@ -136,6 +136,6 @@ class SessionLimitsTest {
 
     private static SmtpMailGateway gateway(ScriptedRelay server) {
         Relay relay = new Relay("127.0.0.1", server.port(), Relay.Security.NONE, null, null);
-        return SmtpMailGatewayTest.gateway(server, relay, SmtpFeatures.DEFAULT);
+        return SmtpMailGatewayTest.gateway(server, relay, true);
     }
 }

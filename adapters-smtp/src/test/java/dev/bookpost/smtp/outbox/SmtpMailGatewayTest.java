@@ -335,19 +335,20 @@ class SmtpMailGatewayTest {
     }
 
     private static SmtpMailGateway gateway(ScriptedRelay server) {
-        return gateway(server, new Relay("127.0.0.1", server.port(), Security.NONE, null, null), SmtpFeatures.DEFAULT);
+        return gateway(server, new Relay("127.0.0.1", server.port(), Security.NONE, null, null), true);
     }
 
     /** Runs on the server's simulated clock. */
-    static SmtpMailGateway gateway(ScriptedRelay server, Relay address, SmtpFeatures features) {
+    static SmtpMailGateway gateway(ScriptedRelay server, Relay address, boolean pipelines) {
         return new SmtpMailGateway(
                 address, new EmailAddress("studio@hangang.example"), PLAIN_TEXT, DEADLINE,
-                SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO), SmtpProvider.of(address), features,
-                server.clock::get);
+                SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO).withPipelining(pipelines), SmtpProvider.of(address), server.clock::get);
     }
 
     static SmtpMailGateway gateway(Relay relay, Duration deadline) {
-        return new SmtpMailGateway(relay, new EmailAddress("studio@hangang.example"), PLAIN_TEXT, deadline);
+        return new SmtpMailGateway(
+                relay, new EmailAddress("studio@hangang.example"), PLAIN_TEXT, deadline,
+                SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO), SmtpProvider.of(relay));
     }
 
     static Mail mail(String recipient) {

@@ -61,7 +61,7 @@ final class Wire {
 
     static SmtpMailGateway gateway(int port, Composer composer, SmtpOptions options) {
         Relay relay = new Relay("127.0.0.1", port, Relay.Security.NONE, null, null);
-        return new SmtpMailGateway(relay, SENDER, composer, Duration.ofSeconds(30), options);
+        return new SmtpMailGateway(relay, SENDER, composer, Duration.ofSeconds(30), options, SmtpProvider.of(relay));
     }
 
     static MimeMessage parse(String source) throws MessagingException {

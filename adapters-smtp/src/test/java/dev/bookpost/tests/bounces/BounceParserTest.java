@@ -3,6 +3,7 @@ package dev.bookpost.tests.bounces;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
@@ -13,8 +14,10 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BounceParserTest {
+
+    private static final Function<BounceReport, Tuple> CLAIM =
+            report -> tuple(report.recipient(), report.type(), report.status(), report.codes());
 
     private static final String ANN = "ann@mail.example";
 
@@ -43,7 +49,8 @@ class BounceParserTest {
     void only_a_missing_address_is_hard(String action, String status, BounceType type) throws IOException {
         TrackingCode code = new TrackingCode(UUID.randomUUID(), UUID.randomUUID());
         assertThat(parse(Reports.bounce("<Ann@Mail.example>", action, status, "Message-ID: <" + code.text() + "@x>")))
-                .containsExactly(new BounceReport(ANN, type, status, List.of(code)));
+                .extracting(CLAIM)
+                .containsExactly(tuple(ANN, type, status, List.of(code)));
     }
 
     @Test
@@ -58,7 +65,8 @@ class BounceParserTest {
     @CsvSource({"abuse, COMPLAINT", "not-spam, NONE", "auth-failure, NONE"})
     void not_all_feedback_is_a_complaint(String feedback, BounceType type) throws IOException {
         assertThat(parse(Reports.complaint(feedback, "To: " + ANN)))
-                .containsExactly(new BounceReport(ANN, type, null, List.of()));
+                .extracting(CLAIM)
+                .containsExactly(tuple(ANN, type, null, List.of()));
     }
 
     @ParameterizedTest
@@ -136,7 +144,7 @@ class BounceParserTest {
         for (String report : List.of(
                 Reports.bounce(ANN, "failed", "\nDiagnostic-Code: smtp; 550 " + words, "Subject: spam"),
                 Reports.text("mailer-daemon@mx.example", "failure notice", ANN + ": 550 " + words))) {
-            assertThat(parse(report)).containsExactly(new BounceReport(ANN, BounceType.SOFT, status, List.of()));
+            assertThat(parse(report)).extracting(CLAIM).containsExactly(tuple(ANN, BounceType.SOFT, status, List.of()));
         }
     }
 
@@ -165,7 +173,7 @@ class BounceParserTest {
                 --b--
                 """.formatted(ofText, sent);
 
-        assertThat(BounceParser.parseDetailed(new ByteArrayInputStream(report.getBytes(actual))))
+        assertThat(BounceParser.parse(new ByteArrayInputStream(report.getBytes(actual))))
                 .map(each -> each.details().explanation())
                 .containsExactly("552 " + read);
     }

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import java.time.Duration;
 import java.util.Locale;
@@ -37,11 +38,12 @@ class RelayDeniedTest {
     void a_refusal_to_relay_names_the_login_settings(String stage, String reply, boolean isDenied) throws Exception {
         try (MockProvider provider = new MockProvider()) {
             provider.answer(stage, reply);
-            RelayCheck check = new SmtpRelayCheck(
+            SmtpRelayCheck check = new SmtpRelayCheck(
                     new Relay("127.0.0.1", provider.port(), Relay.Security.NONE, null, null),
                     new EmailAddress("studio@hangang.example"),
-                    Duration.ofMinutes(1));
-            RelayCheck.Result result = check.run(new EmailAddress("ann@mail.example"));
+                    Duration.ofMinutes(1),
+                    SmtpOptions.DEFAULT);
+            RelayCheck.Result result = check.run(new EmailAddress("ann@mail.example"), Locale.ENGLISH);
             String advice = new Texts(Locale.ENGLISH).get("relay." + result.finding(), "the server");
             assertThat(advice.contains("BOOKPOST_SMTP_USER")).as(advice).isEqualTo(isDenied);
         }

@@ -7,10 +7,8 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.replies.BounceDiagnosis;
-import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -20,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
 
 /** Records a bounce or complaint, if it proves that it is about an email that we sent to that recipient. */
 @NullMarked
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public final class RecordBounceUseCase {
 
     /** Whether a report was recorded, or why not. */
@@ -50,24 +47,8 @@ public final class RecordBounceUseCase {
         this.onRecorded = onRecorded;
     }
 
-    /** Returns whether the report was recorded. Unmatched, forged and repeated reports change nothing. */
-    public boolean record(BounceReport report) {
-        return process(report) == Result.RECORDED;
-    }
-
-    /** Like {@link #record}, but also says why a report was not recorded. */
+    /** Returns whether the report was recorded, or why not. Unmatched, forged and repeated reports change nothing. */
     public Result process(BounceReport report) {
-        return processDetailed(DetailedReport.of(report));
-    }
-
-    /**
-     * Like {@link #process}, and also stores the details.
-     *
-     * @hidden
-     */
-    @Internal
-    public Result processDetailed(DetailedReport detailed) {
-        BounceReport report = detailed.report();
         if (report.type() == BounceType.NONE) {
             return Result.NOT_A_BOUNCE;
         }
@@ -77,17 +58,12 @@ public final class RecordBounceUseCase {
             recipient = report.codes().stream()
                     .flatMap(code -> bounces.recipientOf(code).stream())
                     .findFirst();
-            return recipient.map(address -> process(detailed, address)).orElse(Result.UNMATCHED);
+            return recipient.map(address -> process(report, address)).orElse(Result.UNMATCHED);
         }
-        return recipient.map(address -> process(detailed, address)).orElse(Result.NO_RECIPIENT);
+        return recipient.map(address -> process(report, address)).orElse(Result.NO_RECIPIENT);
     }
 
-    /**
-     * Records what the application itself has learned about an email, and so needs no proof. Returns whether that was new.
-     *
-     * @hidden
-     */
-    @Internal
+    /** Records what the application itself has learned about an email, and so needs no proof. Returns whether that was new. */
     public boolean recordTrusted(TrackedMail email, BounceType type, String explanation) {
         Optional<EmailAddress> recipient = EmailAddress.parseAnyHost(email.recipient()); // none once it is erased
         if (type == BounceType.NONE || recipient.isEmpty() || bounces.has(email.id(), type)) {
@@ -100,8 +76,11 @@ public final class RecordBounceUseCase {
         String words = new Reply(0, explanation).withoutAddresses();
         String stated = isComplaint ? null : BounceDiagnosis.status(words);
         String status = type == BounceType.SOFT ? BounceDiagnosis.refine(stated, words) : stated;
-        DetailedReport report = new DetailedReport(
-                new BounceReport(email.recipient(), type, status, List.of()),
+        BounceReport report = new BounceReport(
+                email.recipient(),
+                type,
+                status,
+                List.of(),
                 BounceDetails.of(isComplaint ? "" : explanation, false, false));
         return add(email.id(), type, report) == Result.RECORDED;
     }
@@ -111,8 +90,7 @@ public final class RecordBounceUseCase {
         return recipient.isEmpty() || recipient.get().value().startsWith("redacted@");
     }
 
-    private Result process(DetailedReport detailed, EmailAddress recipient) {
-        BounceReport report = detailed.report();
+    private Result process(BounceReport report, EmailAddress recipient) {
         if (report.codes().isEmpty()) {
             return Result.NO_TRACKING_CODE;
         }
@@ -123,35 +101,34 @@ public final class RecordBounceUseCase {
             return report.codes().stream()
                     .filter(code -> bounces.matches(code, recipient))
                     .findFirst()
-                    .map(code -> processRepeated(code.emailId(), detailed))
-                    .orElseGet(() -> processCombined(detailed, recipient));
+                    .map(code -> processRepeated(code.emailId(), report))
+                    .orElseGet(() -> processCombined(report, recipient));
         }
         if (report.type() == BounceType.COMPLAINT) {
             onComplaint.accept(recipient); // first, because a recorded report is never handled again
         }
-        return add(match.get().emailId(), report.type(), detailed);
+        return add(match.get().emailId(), report.type(), report);
     }
 
     /** The email has a report of this type. The store keeps the new one in its place if it is about a later attempt. */
-    private Result processRepeated(UUID id, DetailedReport detailed) {
-        BounceType type = detailed.report().type();
-        return type == BounceType.COMPLAINT ? Result.ALREADY_RECORDED : add(id, type, detailed);
+    private Result processRepeated(UUID id, BounceReport report) {
+        BounceType type = report.type();
+        return type == BounceType.COMPLAINT ? Result.ALREADY_RECORDED : add(id, type, report);
     }
 
     /** Any recipient of a combined message could forge a report about another, so it is recorded without any effect. */
-    private Result processCombined(DetailedReport detailed, EmailAddress recipient) {
-        BounceReport report = detailed.report();
+    private Result processCombined(BounceReport report, EmailAddress recipient) {
         BounceType type = report.type() == BounceType.HARD ? BounceType.SOFT : report.type();
         return report.codes().stream()
                 .flatMap(code -> bounces.findCombined(code).stream())
                 .filter(code -> bounces.matches(code, recipient))
                 .findFirst()
-                .map(code -> add(code.emailId(), type, detailed))
+                .map(code -> add(code.emailId(), type, report))
                 .orElse(Result.UNMATCHED);
     }
 
-    private Result add(UUID id, BounceType type, DetailedReport detailed) {
-        if (!bounces.add(id, type, detailed.report().status(), detailed.details())) {
+    private Result add(UUID id, BounceType type, BounceReport report) {
+        if (!bounces.add(id, type, report.status(), report.details())) {
             return Result.ALREADY_RECORDED;
         }
         onRecorded.accept(id, type);

@@ -1,5 +1,7 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,4 +16,11 @@ public record BounceReport(
         @Nullable String recipient,
         BounceType type,
         @Nullable String status,
-        List<TrackingCode> codes) {}
+        List<TrackingCode> codes,
+        BounceDetails details) {
+
+    /** Returns the same report, with the time that it gives for the attempt. */
+    public BounceReport at(@Nullable Instant time) {
+        return new BounceReport(recipient, type, status, codes, details.at(time));
+    }
+}

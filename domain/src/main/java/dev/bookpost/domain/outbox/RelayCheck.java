@@ -1,6 +1,5 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.List;
 import java.util.Locale;
 
@@ -36,22 +35,9 @@ public interface RelayCheck {
 
     record Result(Finding finding, Reply reply) {}
 
-    Result run(EmailAddress recipient);
+    /** Tests the primary provider, with an email in this language. */
+    Result run(EmailAddress recipient, Locale language);
 
     /** Tests the primary provider, and then the fallback if there is one. */
-    default List<ProviderCheck> runAll(EmailAddress recipient) {
-        return List.of(new ProviderCheck(run(recipient), null, null));
-    }
-
-    /** Sends the test email in this language. By default the language is ignored. */
-    @Internal
-    default Result run(EmailAddress recipient, Locale language) {
-        return run(recipient);
-    }
-
-    /** Tests every provider with an email in this language. By default the language is ignored. */
-    @Internal
-    default List<ProviderCheck> runAll(EmailAddress recipient, Locale language) {
-        return runAll(recipient);
-    }
+    List<ProviderCheck> runAll(EmailAddress recipient, Locale language);
 }

@@ -35,7 +35,7 @@ final class EmailWriter {
         encoder = new EmailEncoder(wiring.sending(), wiring.cipher());
         ProviderChoice choice = wiring.sending().providers();
         manySiblings = new ManySiblingsHint(
-                choice.usesPlainMailServer() && !choice.features().combinedRecipients());
+                choice.usesPlainMailServer() && !choice.options().combinedRecipients());
     }
 
     /** Returns the id of the first sibling. */

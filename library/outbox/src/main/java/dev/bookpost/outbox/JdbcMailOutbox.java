@@ -18,6 +18,7 @@ import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.CaptureMode;
@@ -36,7 +37,6 @@ import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.desk.StoreFeatures;
-import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
 import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
 import dev.bookpost.smtp.outbox.BounceParser;
 import dev.bookpost.smtp.outbox.internal.StoredTraces;
@@ -354,8 +354,8 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      */
     public boolean readBounce(InputStream message) throws IOException {
         boolean recorded = false;
-        for (DetailedReport report : BounceParser.parseDetailed(message)) {
-            recorded |= translating(() -> recordBounce.processDetailed(report)) == RecordBounceUseCase.Result.RECORDED;
+        for (BounceReport report : BounceParser.parse(message)) {
+            recorded |= translating(() -> recordBounce.process(report)) == RecordBounceUseCase.Result.RECORDED;
         }
         if (recorded) {
             runtime.onBounce();

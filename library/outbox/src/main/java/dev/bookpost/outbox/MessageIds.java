@@ -50,7 +50,7 @@ record MessageIds(Sending sending) {
     UUID sharedId(EncodedEmail first, Envelope envelope) {
         ProviderChoice providers = sending.providers();
         boolean isShared = first.contentKey() != null
-                && providers.features().combinedRecipients()
+                && providers.options().combinedRecipients()
                 && providers.usesPlainMailServer()
                 && providers.allows(first.message().recipient().value());
         return isShared ? envelope.sharedId() : null;

@@ -8,7 +8,6 @@ import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.domain.outbox.internal.rules.AllowedRecipients;
 import dev.bookpost.smtp.outbox.DkimKey;
 import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
 import dev.bookpost.wiring.outbox.internal.ServerSource;
@@ -80,7 +79,6 @@ final class ProviderOptions {
                 optionsFor(smtp),
                 authority,
                 allowed,
-                new SmtpFeatures(pipelines, combinesRecipients),
                 smtp == null ? null : smtp.ehloName(),
                 messagesPerConnection,
                 source == null ? null : adapt(source, optionsFor(null), clock));
@@ -101,8 +99,14 @@ final class ProviderOptions {
     }
 
     SmtpOptions optionsFor(@Nullable MailServer server) {
-        SmtpOptions shared =
-                new SmtpOptions(finalReplyTimeout, envelopeFrom, replyTo, trusted, null, List.copyOf(dkimKeys));
+        SmtpOptions shared = SmtpOptions.DEFAULT
+                .withFinalReplyTimeout(finalReplyTimeout)
+                .withEnvelopeFrom(envelopeFrom)
+                .withReplyTo(replyTo)
+                .withTls(trusted)
+                .withDkimKeys(List.copyOf(dkimKeys))
+                .withPipelining(pipelines)
+                .withCombinedRecipients(combinesRecipients);
         return server == null ? shared : merge(shared, server);
     }
 

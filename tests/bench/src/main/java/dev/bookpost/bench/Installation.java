@@ -11,10 +11,13 @@ import dev.bookpost.smtp.BookpostComposer;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -142,7 +145,13 @@ final class Installation implements AutoCloseable {
         Relay relay = new Relay("localhost", smtpPort, Relay.Security.NONE, null, null);
         Composer composer =
                 new BookpostComposer(Sample.SENDER, Sample.SENDER.domain(), "https://hangang.example", () -> null);
-        return new SmtpMailGateway(relay, Sample.SENDER, composer, DispatcherSettings.DEFAULT.sendDeadline());
+        return new SmtpMailGateway(
+                relay,
+                Sample.SENDER,
+                composer,
+                DispatcherSettings.DEFAULT.sendDeadline(),
+                SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO),
+                SmtpProvider.of(relay));
     }
 
     void enqueue(int emails) {

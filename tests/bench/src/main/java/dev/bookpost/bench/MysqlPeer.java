@@ -16,6 +16,7 @@ import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.time.Instant;
@@ -87,12 +88,14 @@ final class MysqlPeer {
     private static AutoCloseable startScheduler(Mode mode, DataSource pool, int port) {
         DispatcherSettings defaults = DispatcherSettings.DEFAULT;
         EmailAddress from = new EmailAddress(LibraryPeer.FROM);
+        Relay relay = new Relay("localhost", port, Relay.Security.NONE, null, null);
         SmtpMailGateway gateway = new SmtpMailGateway(
-                new Relay("localhost", port, Relay.Security.NONE, null, null),
+                relay,
                 from,
                 new MessageComposer(from, null),
                 defaults.sendDeadline(),
-                SmtpOptions.DEFAULT);
+                SmtpOptions.DEFAULT,
+                SmtpProvider.of(relay));
         SchedulerBuilder builder = Scheduler.create(
                         pool,
                         Tasks.oneTime("mail", String.class)

@@ -13,6 +13,8 @@ import dev.bookpost.smtp.BookpostComposer;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -78,10 +80,10 @@ class StrangersTest {
 
     private void start(DispatchObserver observer) {
         relay.start();
+        Relay address = new Relay("localhost", relay.getPortAllocated(), Security.NONE, null, null);
         gateway = new SmtpMailGateway(
-                new Relay("localhost", relay.getPortAllocated(), Security.NONE, null, null), STUDIO,
-                new BookpostComposer(STUDIO, STUDIO.domain(), "https://hangang.example", () -> null),
-                SETTINGS.sendDeadline());
+                address, STUDIO, new BookpostComposer(STUDIO, STUDIO.domain(), "https://hangang.example", () -> null), SETTINGS.sendDeadline(),
+                SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO), SmtpProvider.of(address));
         MailRules rules = new MailRules(Duration.ofMinutes(1), 3, Duration.ofSeconds(1));
         dispatcher = new Dispatcher(
                 new JooqOutboxStore(pool, null), gateway, rules, SETTINGS, observer);

@@ -44,7 +44,8 @@ public final class ApiProviders {
             }
             case RESEND -> new ResendApi(url, emails);
             case POSTMARK -> new PostmarkApi(url, emails);
-            default -> throw new IllegalArgumentException(url + " has no API");
+            case SENDGRID, BREVO, MAILGUN, MAILJET, CAPTURE, SMTP ->
+                throw new IllegalArgumentException(url + " has no API");
         };
         return new ApiGateway(url, api, transport);
     }

@@ -4,7 +4,8 @@
  * <p>To add a provider that is reached over SMTP, such as {@code MailjetEvents}:
  *
  * <ol>
- *   <li>Add it to {@code Provider}, with its hosts, its kind of secret and its tracking header. URLs, routes and advice follow from that.
+ *   <li>Add it to {@code Provider}, with its hosts, its kind of secret and its tracking header, and complete its switches.
+ *       URLs, routes and advice follow from that.
  *   <li>Implement {@code EventParser}, and complete the switch in {@code ApiProviders.events}. Verify the request before reading it, and
  *       build the events with {@code ReportedEmail}. Add its name to the webhook's path in {@code openapi.yaml}.
  *   <li>Add the replies that are about our account to {@code AccountProblem}.

@@ -22,6 +22,7 @@ import dev.bookpost.smtp.outbox.EmailComposer;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.smtp.MockProvider;
@@ -103,7 +104,8 @@ public abstract class OutboxFixture {
     }
 
     protected SmtpMailGateway gateway(Relay relay, SmtpOptions options) {
-        return closeLater(new SmtpMailGateway(relay, SENDER, COMPOSER, settings.sendDeadline(), options));
+        return closeLater(
+                new SmtpMailGateway(relay, SENDER, COMPOSER, settings.sendDeadline(), options, SmtpProvider.of(relay)));
     }
 
     protected SmtpMailGateway closeLater(SmtpMailGateway gateway) {

@@ -23,7 +23,6 @@ public final class ClockedGateway {
             SmtpOptions options,
             SmtpProvider provider,
             LongSupplier nanoTime) {
-        return new SmtpMailGateway(
-                relay, sender, composer, DEADLINE, options, provider, SmtpFeatures.DEFAULT, nanoTime);
+        return new SmtpMailGateway(relay, sender, composer, DEADLINE, options, provider, nanoTime);
     }
 }

@@ -7,6 +7,9 @@ import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.EmailComposer;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +57,13 @@ class DuplicatesTest extends OutboxFixture {
     private List<String> sendWithBothInterfaces(EmailComposer describing) {
         Mail mail = outbox().draft(email("ann@mail.example", null));
         for (Composer composer : List.<Composer>of(describing, queued -> describing.compose(queued))) {
-            try (SmtpMailGateway gateway = new SmtpMailGateway(relay(), SENDER, composer, MINUTE)) {
+            try (SmtpMailGateway gateway = new SmtpMailGateway(
+                    relay(),
+                    SENDER,
+                    composer,
+                    MINUTE,
+                    SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO),
+                    SmtpProvider.of(relay()))) {
                 gateway.send(mail);
             }
         }

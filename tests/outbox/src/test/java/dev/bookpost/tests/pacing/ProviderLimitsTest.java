@@ -11,11 +11,13 @@ import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.RetryPolicy;
+import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.outbox.OutboxFixture;
 import dev.bookpost.tests.smtp.MockProvider;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -190,8 +192,10 @@ class ProviderLimitsTest extends OutboxFixture {
             """)
     void the_test_email_names_the_right_setting(String stage, String reply, RelayCheck.Finding finding) {
         provider.answer(stage, reply);
-        RelayCheck check = new SmtpRelayCheck(relay(), SENDER, MINUTE);
-        assertThat(check.run(new EmailAddress("ann@mail.example")).finding()).isEqualTo(finding);
+        SmtpRelayCheck check = new SmtpRelayCheck(relay(), SENDER, MINUTE, SmtpOptions.DEFAULT);
+        assertThat(check.run(new EmailAddress("ann@mail.example"), Locale.ENGLISH)
+                        .finding())
+                .isEqualTo(finding);
     }
 
     @Test

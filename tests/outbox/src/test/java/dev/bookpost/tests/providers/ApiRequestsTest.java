@@ -220,13 +220,11 @@ class ApiRequestsTest {
     @Test
     void the_options_of_smtp_apply(@TempDir Path folder) throws Exception {
         Path key = Files.writeString(folder.resolve("dkim.pem"), TestCertificate.SHARED.keyPem());
-        SmtpOptions options = new SmtpOptions(
-                Duration.ZERO,
-                new EmailAddress("bounces@shop.example"),
-                new EmailAddress("help@shop.example"),
-                null,
-                null,
-                List.of(DkimKey.read("shop.example", "mail", key)));
+        SmtpOptions options = SmtpOptions.DEFAULT
+                .withFinalReplyTimeout(Duration.ZERO)
+                .withEnvelopeFrom(new EmailAddress("bounces@shop.example"))
+                .withReplyTo(new EmailAddress("help@shop.example"))
+                .withDkimKeys(List.of(DkimKey.read("shop.example", "mail", key)));
         ComposedEmails emails = SmtpProviders.emails(Emails.COMPOSER, Emails.SENDER, options);
         Mail mail = Emails.simple();
 

@@ -8,7 +8,6 @@ import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.providers.outbox.internal.ApiProviders;
 import dev.bookpost.smtp.outbox.Composer;
-import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import dev.bookpost.tests.smtp.MockProvider;
@@ -144,8 +143,7 @@ abstract class ContractServer {
                     Emails.SENDER,
                     composer,
                     deadline,
-                    SmtpOptions.DEFAULT,
-                    new SmtpFeatures(pipelines, false),
+                    SmtpOptions.DEFAULT.withPipelining(pipelines),
                     UnaryOperator.identity());
         }
 

@@ -4,7 +4,6 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
@@ -53,9 +52,8 @@ class PostfixGatewayTest extends GatewayContract {
                     Emails.SENDER,
                     composer,
                     deadline,
-                    options,
-                    SmtpProvider.of(withLogin),
-                    new SmtpFeatures(pipelines, false));
+                    options.withPipelining(pipelines),
+                    SmtpProvider.of(withLogin));
         }
 
         @Override

@@ -6,10 +6,10 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.RelayCheck.Finding;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.domain.outbox.internal.providers.Provider;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.smtp.outbox.ClockedGateway;
 import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
@@ -51,7 +51,6 @@ class ProviderSmtpTest {
                 Emails.COMPOSER,
                 AMPLE,
                 SmtpOptions.DEFAULT,
-                SmtpFeatures.DEFAULT,
                 UnaryOperator.identity())) {
             return gateway.submit(new SendRequest(email, "key-1", () -> true));
         }
@@ -91,7 +90,13 @@ class ProviderSmtpTest {
     @Test
     void a_provider_is_recognised_without_a_url() {
         Relay relay = new Relay("127.0.0.1", server.port(), Relay.Security.NONE, "resend", "key");
-        try (SmtpMailGateway gateway = new SmtpMailGateway(relay, Emails.SENDER, Emails.COMPOSER, AMPLE)) {
+        try (SmtpMailGateway gateway = new SmtpMailGateway(
+                relay,
+                Emails.SENDER,
+                Emails.COMPOSER,
+                AMPLE,
+                SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO),
+                SmtpProvider.of(relay))) {
             gateway.send(mail);
         }
         assertThat(source()).contains("Resend-Idempotency-Key: " + SendRequest.keyOf(mail, 0));
@@ -111,7 +116,7 @@ class ProviderSmtpTest {
                 Emails.SENDER,
                 Emails.COMPOSER,
                 SmtpOptions.DEFAULT,
-                SmtpProvider.named(provider, null),
+                SmtpProvider.of(Provider.withId(provider).orElseThrow(), null),
                 clock::get)) {
             assertThat(gateway.send(mail).reply().text()).contains("timed out", "Try port " + port, provider + "://");
         }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
+import dev.bookpost.domain.outbox.internal.providers.ProviderMatch;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
@@ -53,7 +53,6 @@ class TrackingHeadersTest {
                 Emails.COMPOSER,
                 Duration.ofSeconds(20),
                 SmtpOptions.DEFAULT,
-                SmtpFeatures.DEFAULT,
                 UnaryOperator.identity())) {
             Stream.of(emails).forEach(gateway::send);
         }
@@ -86,7 +85,8 @@ class TrackingHeadersTest {
                 .isEqualTo(name);
         assertThat(ProviderUrl.parse(url + "?provider=" + name).name()).isEqualTo(name);
         assertThat(ProviderUrl.parse(url).name()).isEqualTo("smtp");
-        assertThat(Provider.ofSmtpServer(relay.host(), relay.user())).isEqualTo(Provider.SMTP);
+        assertThat(ProviderMatch.ofServer(relay.host(), relay.user()).selected())
+                .isEqualTo(Provider.SMTP);
         assertThat(ProviderUrl.parse(url + ".example?webhookSecret=" + provider.secret())
                         .name())
                 .isEqualTo("postmark");

@@ -24,6 +24,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,7 +109,7 @@ class OAuthTest extends OutboxFixture {
             if (status == 0) {
                 endpoint.stop();
             }
-            RelayCheck.Result result = new SmtpRelayCheck(relay(), SENDER, MINUTE, options).run(SENDER);
+            RelayCheck.Result result = new SmtpRelayCheck(relay(), SENDER, MINUTE, options).run(SENDER, Locale.ENGLISH);
             assertThat(result.finding()).hasToString(finding);
             assertThat(result.reply().text()).contains("OAuth token");
         }
@@ -127,8 +128,10 @@ class OAuthTest extends OutboxFixture {
         try (MockEndpoint endpoint = new MockEndpoint(number -> body.formatted(error, code))) {
             endpoint.status = 401;
             OAuthTokens tokens = OAuthTokens.refreshToken(endpoint.url(), "id", "hunter2", "refresh");
-            RelayCheck check = new SmtpRelayCheck(relay(), SENDER, MINUTE, SmtpOptions.DEFAULT.withOAuth(tokens));
-            assertThat(check.run(SENDER).reply().text()).contains(error, cause).doesNotContain("hunter2");
+            SmtpRelayCheck check = new SmtpRelayCheck(relay(), SENDER, MINUTE, SmtpOptions.DEFAULT.withOAuth(tokens));
+            assertThat(check.run(SENDER, Locale.ENGLISH).reply().text())
+                    .contains(error, cause)
+                    .doesNotContain("hunter2");
         }
     }
 

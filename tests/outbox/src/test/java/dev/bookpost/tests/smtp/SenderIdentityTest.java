@@ -35,13 +35,11 @@ class SenderIdentityTest extends OutboxFixture {
     void envelope_reply_to_and_both_kinds_of_dkim_key_reach_the_server(@TempDir Path folder) throws Exception {
         KeyPair rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair();
         KeyPair ed25519 = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-        SmtpOptions options = new SmtpOptions(
-                MINUTE,
-                new EmailAddress("bounces@hangang.example"),
-                new EmailAddress("desk@hangang.example"),
-                null,
-                null,
-                List.of(key(folder, rsa), key(folder, ed25519)));
+        SmtpOptions options = SmtpOptions.DEFAULT
+                .withFinalReplyTimeout(MINUTE)
+                .withEnvelopeFrom(new EmailAddress("bounces@hangang.example"))
+                .withReplyTo(new EmailAddress("desk@hangang.example"))
+                .withDkimKeys(List.of(key(folder, rsa), key(folder, ed25519)));
         enqueue(1, "mail.example");
         start(gateway(relay(), options));
         awaitSentOnce(1);

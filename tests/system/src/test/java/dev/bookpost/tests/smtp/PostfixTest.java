@@ -14,7 +14,6 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
@@ -30,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,8 +78,11 @@ class PostfixTest {
         try (Postfix postfix = new Postfix(folder)) {
             Relay relay = new Relay("127.0.0.1", postfix.port, Relay.Security.NONE, null, null);
             RelayCheck.Result result = new SmtpRelayCheck(
-                            relay, new EmailAddress("typo@hangang.example"), Duration.ofSeconds(20))
-                    .run(OutboxFixture.SENDER);
+                            relay,
+                            new EmailAddress("typo@hangang.example"),
+                            Duration.ofSeconds(20),
+                            SmtpOptions.DEFAULT)
+                    .run(OutboxFixture.SENDER, Locale.ENGLISH);
             assertThat(result.reply().text()).startsWith("550 5.1.0");
             assertThat(result.finding()).isEqualTo(RelayCheck.Finding.SENDER_REFUSED);
         }
@@ -89,7 +92,7 @@ class PostfixTest {
     @ValueSource(booleans = {true, false})
     void single_and_combined_emails_are_sent_over_tls(boolean pipelines, @TempDir Path folder) throws IOException {
         try (Postfix postfix = new Postfix(folder)) {
-            SmtpMailGateway gateway = encryptedGateway(postfix.port, folder, new SmtpFeatures(pipelines, true));
+            SmtpMailGateway gateway = encryptedGateway(postfix.port, folder, pipelines);
             Mail mail = Emails.of(OutgoingEmail.to(Emails.ANN)
                     .cc("bob@mail.example")
                     .subject("Hello")
@@ -120,7 +123,7 @@ class PostfixTest {
         }
     }
 
-    private static SmtpMailGateway encryptedGateway(int port, Path folder, SmtpFeatures features) throws IOException {
+    private static SmtpMailGateway encryptedGateway(int port, Path folder, boolean pipelines) throws IOException {
         Relay relay = new Relay("localhost", port, Relay.Security.STARTTLS, null, null);
         SmtpOptions options = SmtpOptions.DEFAULT.withTls(TrustedCertificates.read(folder.resolve("certificate.pem")));
         return new SmtpMailGateway(
@@ -128,8 +131,7 @@ class PostfixTest {
                 new EmailAddress("studio@hangang.example"),
                 Emails.COMPOSER,
                 Duration.ofMinutes(1),
-                options,
-                SmtpProvider.of(relay),
-                features);
+                options.withPipelining(pipelines).withCombinedRecipients(true),
+                SmtpProvider.of(relay));
     }
 }

@@ -3,10 +3,10 @@ package dev.bookpost.wiring.outbox.internal;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
+import dev.bookpost.domain.outbox.internal.providers.ProviderMatch;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.domain.outbox.internal.rules.AllowedRecipients;
 import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.TrustedCertificates;
@@ -35,7 +35,6 @@ public record ProviderChoice(
         SmtpOptions options,
         @Nullable Path authority,
         @Nullable AllowedRecipients allowed,
-        SmtpFeatures features,
         @Nullable String ehloName,
         @Nullable Integer messagesPerConnection,
         @Nullable ServerSource source) {
@@ -77,7 +76,7 @@ public record ProviderChoice(
         return captureMode() != CaptureMode.ALL && (allowed == null || allowed.test(recipient));
     }
 
-    /** Whether the primary is a mail server that could be sent {@link SmtpFeatures#combinedRecipients}. */
+    /** Whether the primary is a mail server that could be sent {@link SmtpOptions#combinedRecipients}. */
     public boolean usesPlainMailServer() {
         if (gateway != null) {
             return false;
@@ -86,7 +85,8 @@ public record ProviderChoice(
             return url.provider() == Provider.SMTP;
         }
         return source != null
-                || (server != null && Provider.ofSmtpServer(server.host(), server.user()) == Provider.SMTP);
+                || (server != null
+                        && ProviderMatch.ofServer(server.host(), server.user()).selected() == Provider.SMTP);
     }
 
     /** Returns this choice with one answer of its source as the primary. */
@@ -99,7 +99,6 @@ public record ProviderChoice(
                 answer.options(),
                 authority,
                 allowed,
-                features,
                 answer.ehloName(),
                 messagesPerConnection,
                 null);
@@ -119,13 +118,7 @@ public record ProviderChoice(
     public SmtpOptions fallbackOptions() {
         try {
             SSLContext tls = authority == null ? null : TrustedCertificates.readBesideDefaults(authority);
-            return new SmtpOptions(
-                    options.finalReplyTimeout(),
-                    options.envelopeFrom(),
-                    options.replyTo(),
-                    tls,
-                    null,
-                    options.dkimKeys());
+            return options.withTls(tls).withOAuth(null);
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -16,6 +16,7 @@ import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.domain.outbox.internal.providers.EventParser;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
+import dev.bookpost.domain.outbox.internal.providers.ProviderMatch;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.kafka.outbox.KafkaMailConsumer;
 import dev.bookpost.kafka.outbox.KafkaMailPublisher;
@@ -117,9 +118,9 @@ public final class ProviderWiring {
         }
         return url == null
                 ? Optional.ofNullable(primaryServer)
-                        .map(server ->
-                                "resend".equals(server.user()) ? Provider.RESEND : Provider.ofHost(server.host()))
-                : Optional.of(url.provider() == Provider.SMTP ? Provider.ofHost(url.host()) : url.provider());
+                        .map(server -> ProviderMatch.ofServer(server.host(), server.user())
+                                .owner())
+                : Optional.of(url.owner());
     }
 
     /** Opens the providers for sending without Kafka. */
@@ -196,7 +197,7 @@ public final class ProviderWiring {
                             source,
                             answer -> connect(answer.relay(), choice.with(answer)),
                             () -> hasEmails(source.clock()),
-                            choice.features().combinedRecipients())));
+                            choice.options().combinedRecipients())));
         }
         Relay server = choice.server();
         if (server == null) {
@@ -204,7 +205,8 @@ public final class ProviderWiring {
                     + " or set spring.mail.host or bookpost.outbox.url.");
         }
         return new NamedGateway(
-                Provider.ofSmtpServer(server.host(), server.user()).id(), running.add(connect(server, choice)));
+                ProviderMatch.ofServer(server.host(), server.user()).selected().id(),
+                running.add(connect(server, choice)));
     }
 
     private SmtpMailGateway connect(Relay server, ProviderChoice chosen) {
@@ -215,8 +217,7 @@ public final class ProviderWiring {
                 composer,
                 options.dispatching().sendDeadline(),
                 chosen.options(),
-                chosen.configure(SmtpProvider.of(server)),
-                chosen.features());
+                chosen.configure(SmtpProvider.of(server)));
     }
 
     /** Whether emails are due or held. With a fallback they are due only for a moment, so those that were just sent count too. */
@@ -231,8 +232,7 @@ public final class ProviderWiring {
         }
         Duration deadline = options.dispatching().sendDeadline();
         MailGateway gateway = url.isSmtp()
-                ? running.add(SmtpProviders.gateway(
-                        url, sender, composer, deadline, smtp, choice.features(), choice::configure))
+                ? running.add(SmtpProviders.gateway(url, sender, composer, deadline, smtp, choice::configure))
                 : running.add(ApiProviders.gateway(
                         url, SmtpProviders.emails(composer, sender, smtp), deadline, smtp.finalReplyTimeout()));
         return new NamedGateway(url.name(), gateway);

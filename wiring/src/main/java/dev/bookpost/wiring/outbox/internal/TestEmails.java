@@ -60,18 +60,8 @@ public record TestEmails(
     }
 
     @Override
-    public Result run(EmailAddress recipient) {
-        return run(recipient, Locale.ENGLISH);
-    }
-
-    @Override
     public Result run(EmailAddress recipient, Locale language) {
         return checkPrimary(recipient, language).result();
-    }
-
-    @Override
-    public List<ProviderCheck> runAll(EmailAddress recipient) {
-        return runAll(recipient, Locale.ENGLISH);
     }
 
     @Override

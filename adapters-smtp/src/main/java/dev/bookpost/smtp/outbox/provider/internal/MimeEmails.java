@@ -17,7 +17,6 @@ import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -35,7 +34,9 @@ final class MimeEmails implements ComposedEmails {
         // SES, the only API that takes MIME, delivers the message in the encoding that it was given.
         signed = MessageWriter.withoutIdempotencyKey(composer, sender, options);
         unsigned = new MessageWriter(
-                composer, sender, new SmtpOptions(Duration.ZERO, null, options.replyTo(), null, null, List.of()));
+                composer,
+                sender,
+                SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO).withReplyTo(options.replyTo()));
         envelopeFrom = options.envelopeFrom();
     }
 

@@ -6,7 +6,6 @@ import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
@@ -44,16 +43,9 @@ public final class SmtpProviders {
             Composer composer,
             Duration deadline,
             SmtpOptions options,
-            SmtpFeatures features,
             UnaryOperator<SmtpProvider> settings) {
         return new SmtpMailGateway(
-                relay(url),
-                sender,
-                composer,
-                deadline,
-                withoutOAuth(options),
-                settings.apply(providerOf(url)),
-                features);
+                relay(url), sender, composer, deadline, withoutOAuth(options), settings.apply(providerOf(url)));
     }
 
     /** Sends a test email through the server of an SMTP URL. */
@@ -75,18 +67,12 @@ public final class SmtpProviders {
     }
 
     private static SmtpProvider providerOf(ProviderUrl url) {
-        return SmtpProvider.named(
-                url.name(), url.configurationSet().or(url::stream).orElse(null));
+        return SmtpProvider.of(
+                url.provider(), url.configurationSet().or(url::stream).orElse(null));
     }
 
     /** The tokens belong to the server of the SMTP settings, and must not be shown to a fallback. */
     private static SmtpOptions withoutOAuth(SmtpOptions options) {
-        return new SmtpOptions(
-                options.finalReplyTimeout(),
-                options.envelopeFrom(),
-                options.replyTo(),
-                options.tls(),
-                null,
-                options.dkimKeys());
+        return options.withOAuth(null);
     }
 }

@@ -44,7 +44,7 @@ public final class ReadBouncesUseCase {
 
     private Optional<String> read() {
         try {
-            source.readDetailed(recordBounce::processDetailed);
+            source.read(recordBounce::process);
             return Optional.empty();
         } catch (IOException e) {
             String error = requireNonNullElse(e.getMessage(), "Could not read bounces: " + e);

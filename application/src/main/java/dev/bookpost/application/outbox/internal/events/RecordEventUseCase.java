@@ -19,7 +19,6 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent;
 import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent.Type;
-import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
 import dev.bookpost.domain.outbox.internal.replies.LastAttempt;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,8 +84,11 @@ public record RecordEventUseCase(
 
     private RecordBounceUseCase.Result recordBounce(
             DeliveryEvent event, String recipient, List<TrackingCode> codes, @Nullable Instant at) {
-        return recordBounce.processDetailed(new DetailedReport(
-                new BounceReport(recipient, event.type().bounce(), event.status(), codes),
+        return recordBounce.process(new BounceReport(
+                recipient,
+                event.type().bounce(),
+                event.status(),
+                codes,
                 event.details().at(at)));
     }
 

@@ -4,7 +4,6 @@ import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceSource;
 import dev.bookpost.domain.outbox.internal.providers.LoginLimit;
 import dev.bookpost.domain.outbox.internal.providers.LoginRefusedException;
-import dev.bookpost.domain.outbox.internal.replies.DetailedReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,20 +35,15 @@ public final class WatchedMailbox implements BounceSource {
         this.clock = clock;
     }
 
-    @Override
-    public void read(Consumer<BounceReport> handler) throws IOException {
-        readDetailed(detailed -> handler.accept(detailed.report()));
-    }
-
     /** During the pause after a refused login, it repeats that error without connecting. */
     @Override
-    public synchronized void readDetailed(Consumer<DetailedReport> handler) throws IOException {
+    public synchronized void read(Consumer<BounceReport> handler) throws IOException {
         Duration sinceRefusal = Duration.between(last.at(), clock.instant()).abs(); // the clock may have been set back
         if (sinceRefusal.compareTo(last.pause()) < 0) {
             throw new LoginRefusedException(last.error());
         }
         try {
-            mailbox.readDetailed(handler.andThen(report -> afterReport.run()));
+            mailbox.read(handler.andThen(report -> afterReport.run()));
             failingSince = null;
         } catch (LoginRefusedException e) {
             last = new RefusedLogin(

@@ -60,27 +60,6 @@ public enum Provider {
         this.trackingHeader = trackingHeader;
     }
 
-    /** Returns the provider that runs this SMTP server, or {@link #SMTP} if it is none of them. */
-    public static Provider ofHost(String host) {
-        return Stream.of(values())
-                .filter(provider ->
-                        provider.hosts != null && provider.hosts.matcher(host).matches())
-                .findFirst()
-                .orElse(SMTP);
-    }
-
-    /**
-     * Returns the provider whose headers an SMTP server gets without being asked. That is only one {@linkplain #hasApi with an API}. The
-     * others need a URL that selects them, so that their users' emails and metrics stay as they were before we knew those providers.
-     */
-    public static Provider ofSmtpServer(String host, @Nullable String user) {
-        Provider owner = ofHost(host);
-        if (owner.hasApi()) {
-            return owner;
-        }
-        return "resend".equals(user) ? RESEND : SMTP;
-    }
-
     /** Returns the provider with this {@link #id}. */
     public static Optional<Provider> withId(String id) {
         return Stream.of(values())
@@ -100,17 +79,38 @@ public enum Provider {
 
     /** Whether it reports to {@code /webhooks/ID}. */
     public boolean hasWebhook() {
-        return hosts != null;
+        return switch (this) {
+            case SES, RESEND, POSTMARK, SENDGRID, BREVO, MAILGUN, MAILJET -> true;
+            case CAPTURE, SMTP -> false;
+        };
     }
 
     /** Whether we can send through its API, so that its id is also a URL scheme. */
     public boolean hasApi() {
-        return hasWebhook() && trackingHeader == null;
+        return switch (this) {
+            case SES, RESEND, POSTMARK -> true;
+            case SENDGRID, BREVO, MAILGUN, MAILJET, CAPTURE, SMTP -> false;
+        };
     }
 
     /** Whether it keeps bounces to itself, so that a bounce mailbox stays empty. Amazon SES forwards them to the sender. */
     public boolean keepsBounces() {
-        return hasWebhook() && this != SES;
+        return switch (this) {
+            case RESEND, POSTMARK, SENDGRID, BREVO, MAILGUN, MAILJET -> true;
+            case SES, CAPTURE, SMTP -> false;
+        };
+    }
+
+    /** Whether emails to its SMTP server get its headers even if no URL asks for its events. */
+    boolean isSelectedByDefault() {
+        return switch (this) {
+            case SES, RESEND, POSTMARK -> true;
+            case SENDGRID, BREVO, MAILGUN, MAILJET, CAPTURE, SMTP -> false;
+        };
+    }
+
+    boolean runsHost(String host) {
+        return hosts != null && hosts.matcher(host).matches();
     }
 
     /** Returns what its URL's {@code webhookSecret} is, if it takes one. */

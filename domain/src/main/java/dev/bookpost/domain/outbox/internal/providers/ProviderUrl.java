@@ -5,12 +5,10 @@ import static dev.bookpost.domain.outbox.internal.providers.UrlParts.require;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,31 +22,22 @@ public final class ProviderUrl {
     static final String SCHEMES =
             "The provider URL must start with ses://, resend://, postmark://, smtp:// or smtps://, or be capture://default.";
 
-    private static final String WEBHOOK_SECRET = "webhookSecret";
-    private static final String TOPIC_ARN = "topicArn";
-    private static final String CONFIGURATION_SET = "configurationSet";
-    private static final String STREAM = "stream";
+    static final String WEBHOOK_SECRET = "webhookSecret";
+    static final String TOPIC_ARN = "topicArn";
+    static final String CONFIGURATION_SET = "configurationSet";
+    static final String STREAM = "stream";
     private static final String ENDPOINT = "endpoint";
     private static final String SECURITY = "security";
-    private static final String PROVIDER = "provider";
+    static final String PROVIDER = "provider";
     private static final String REGION = "[a-z]{2,4}(-[a-z]+){1,2}-\\d{1,2}";
     private static final String HEADER_SAFE = "[!-~]+";
 
     private final UrlParts parts;
-    private final Provider provider;
+    private final ProviderMatch match;
 
     private ProviderUrl(UrlParts parts) {
         this.parts = parts;
-        provider = isSmtp() ? ownerOfServer(parts) : ownerOfScheme(parts.scheme());
-    }
-
-    private static Provider ownerOfScheme(String scheme) {
-        Provider named = Provider.withId(scheme).orElseThrow(() -> new IllegalArgumentException(SCHEMES));
-        require(
-                named.hasApi() || named == Provider.CAPTURE,
-                SCHEMES + " " + named.title()
-                        + " is reached over SMTP: smtp://USER:PASSWORD@HOST?webhookSecret=SECRET.");
-        return named;
+        match = isSmtp() ? ProviderMatch.ofSmtpUrl(parts) : ProviderMatch.ofScheme(parts.scheme());
     }
 
     /** @throws IllegalArgumentException with a message that says what to change, and has no cause */
@@ -56,7 +45,7 @@ public final class ProviderUrl {
         ProviderUrl url = new ProviderUrl(UrlParts.of(text));
         if (url.isSmtp()) {
             url.checkSmtp();
-        } else if (url.provider == Provider.SES) {
+        } else if (url.provider() == Provider.SES) {
             url.checkSes();
         } else if (url.isCapture()) {
             url.checkCapture();
@@ -65,41 +54,6 @@ public final class ProviderUrl {
         }
         url.checkParameters();
         return url;
-    }
-
-    private static Provider ownerOfServer(UrlParts parts) {
-        Map<String, String> parameters = parts.parameters();
-        String named = parameters.get(PROVIDER);
-        if (named != null) {
-            return Provider.withId(named)
-                    .filter(owner -> owner != Provider.CAPTURE)
-                    .orElseThrow(() -> new IllegalArgumentException("The provider URL's provider parameter must be "
-                            + Stream.of(Provider.values())
-                                    .filter(Provider::hasWebhook)
-                                    .map(Provider::id)
-                                    .collect(Collectors.joining(", "))
-                            + " or smtp."));
-        }
-        Provider known = Provider.ofSmtpServer(parts.host(), parts.user());
-        if (known != Provider.SMTP) {
-            return known;
-        }
-        if (parameters.containsKey(TOPIC_ARN) || parameters.containsKey(CONFIGURATION_SET)) {
-            return Provider.SES;
-        }
-        if (parameters.containsKey(STREAM)) {
-            return Provider.POSTMARK;
-        }
-        String secret = parameters.get(WEBHOOK_SECRET);
-        return secret == null ? Provider.SMTP : ownerOfSecret(secret, Provider.ofHost(parts.host()));
-    }
-
-    /** An unknown host may be a proxy, so there the secret's form decides. */
-    private static Provider ownerOfSecret(String secret, Provider ownerOfHost) {
-        if (ownerOfHost != Provider.SMTP) {
-            return ownerOfHost;
-        }
-        return secret.startsWith(WebhookSecret.STANDARD_PREFIX) ? Provider.RESEND : Provider.POSTMARK;
     }
 
     private void checkSmtp() {
@@ -139,7 +93,7 @@ public final class ProviderUrl {
                         && parts.password() == null
                         && parts.host().equalsIgnoreCase("default")
                         && parts.port() == 0,
-                "The provider URL must look like " + provider.id() + "://API_KEY@default.");
+                "The provider URL must look like " + provider().id() + "://API_KEY@default.");
     }
 
     private boolean hasBothOrNoCredentials() {
@@ -161,7 +115,7 @@ public final class ProviderUrl {
                 TOPIC_ARN,
                 "arn:aws(-cn|-us-gov)?:sns:" + REGION + ":\\d{12}:[\\w-]{1,256}",
                 "the ARN of a topic, such as arn:aws:sns:us-east-1:123456789012:bookpost");
-        provider.webhookSecret().ifPresent(kind -> webhookSecret().ifPresent(kind::check));
+        provider().webhookSecret().ifPresent(kind -> webhookSecret().ifPresent(kind::check));
         endpoint()
                 .ifPresent(endpoint -> require(
                         !isSmtp() || Loopback.matches(endpoint.getHost()),
@@ -170,10 +124,10 @@ public final class ProviderUrl {
 
     private Set<String> allowedParameters() {
         Set<String> allowed = new TreeSet<>(isSmtp() ? List.of(SECURITY, PROVIDER) : List.of(ENDPOINT));
-        provider.webhookSecret().ifPresent(any -> allowed.add(WEBHOOK_SECRET));
-        if (provider == Provider.SES) {
+        provider().webhookSecret().ifPresent(any -> allowed.add(WEBHOOK_SECRET));
+        if (provider() == Provider.SES) {
             allowed.addAll(List.of(CONFIGURATION_SET, TOPIC_ARN, ENDPOINT));
-        } else if (provider == Provider.POSTMARK) {
+        } else if (provider() == Provider.POSTMARK) {
             allowed.add(STREAM);
         }
         return allowed;
@@ -187,12 +141,17 @@ public final class ProviderUrl {
 
     /** Returns who sends the emails. For an SMTP URL, this is the provider that the server belongs to, if any. */
     public Provider provider() {
-        return provider;
+        return match.selected();
+    }
+
+    /** Returns who runs the server, even if the URL does not select that provider. */
+    public Provider owner() {
+        return match.owner();
     }
 
     /** Returns the id of the {@link #provider}, such as {@code ses}, {@code capture} or {@code smtp}. */
     public String name() {
-        return provider.id();
+        return provider().id();
     }
 
     /** Returns whether emails go over SMTP, not through an API. */
@@ -202,7 +161,7 @@ public final class ProviderUrl {
 
     /** Returns whether emails are stored instead of being sent. */
     public boolean isCapture() {
-        return provider == Provider.CAPTURE;
+        return provider() == Provider.CAPTURE;
     }
 
     /** Returns whether the scheme is {@code smtps}. */

@@ -6,10 +6,12 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.providers.Emails;
 import dev.bookpost.tests.smtp.MockProvider;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +32,13 @@ class ChangingServerGatewayTest {
     private volatile boolean hasEmails;
     private final ChangingServerGateway gateway = new ChangingServerGateway(
             new ServerSource(this::server, now::get),
-            server -> new SmtpMailGateway(server.relay(), Emails.SENDER, Emails.COMPOSER, Eventually.LONGEST),
+            server -> new SmtpMailGateway(
+                    server.relay(),
+                    Emails.SENDER,
+                    Emails.COMPOSER,
+                    Eventually.LONGEST,
+                    SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO),
+                    SmtpProvider.of(server.relay())),
             () -> {
                 queries.incrementAndGet();
                 return hasEmails;

@@ -1,4 +1,4 @@
-package dev.bookpost.smtp;
+package dev.bookpost.smtp.outbox.internal.mime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MailStreamsTest {
+class FastStreamsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 57 * 512, 57 * 512 + 1, 100_000})
@@ -19,7 +19,7 @@ class MailStreamsTest {
         new Random(size).nextBytes(content);
         ByteArrayOutputStream encoded = new ByteArrayOutputStream();
 
-        OutputStream encoder = new MailStreams().outputBase64(encoded);
+        OutputStream encoder = new FastStreams().outputBase64(encoded);
         encoder.write(content);
         encoder.flush();
 
