@@ -2,7 +2,6 @@ package dev.bookpost.http;
 
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Faults;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.Limits.Limit;
 import dev.bookpost.http.api.BookingApi;
@@ -60,7 +59,6 @@ public final class HttpServer implements AutoCloseable {
         this(settings, useCases, monitoring, inbox, extensions, PageFeatures.NONE);
     }
 
-    @Internal
     public HttpServer(
             HttpSettings settings, UseCases useCases, Monitoring monitoring, Inbox inbox,
             List<HttpExtension> extensions, PageFeatures features) {

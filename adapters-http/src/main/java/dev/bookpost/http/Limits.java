@@ -5,7 +5,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.internal.Internal;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.TimeMeter;
 import io.javalin.http.Context;
@@ -132,7 +131,6 @@ public final class Limits {
     }
 
     /** Counts an email that is sent even if its mailbox is at the limit. */
-    @Internal
     public void recordEmail(String address) {
         bucket(Limit.MAILS, LimitedMembers.mailbox(address)).tryConsume(1);
     }

@@ -7,20 +7,13 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.text.Texts;
 import java.util.List;
-import java.util.Locale;
 
 /** A refusal as the API tells it (RFC 9457). */
 @JsonInclude(Include.NON_EMPTY)
 public record Problem(
         String type, String title, int status, String detail, List<Fault> errors, List<Slot> alternatives) {
 
-    private static final Texts TEXTS = new Texts(Locale.ENGLISH);
-
     record Fault(String field, String message) {}
-
-    public static Problem of(Refusal refusal) {
-        return of(refusal, TEXTS);
-    }
 
     static Problem of(Refusal refusal, Texts texts) {
         String code = refusal.code().text();

@@ -19,6 +19,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Brand;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Role;
@@ -134,7 +135,7 @@ class BookpostComposerTest {
             case "expired" -> BookingMails.about(
                     booking(BookingState.failed(Failure.HOLD_EXPIRED, null, WRITTEN)), null, resource, member, null);
             case "reminder" -> BookingMails.reminder(confirmed, resource, member, TOKEN);
-            case "toApprove" -> BookingMails.toApprove(booking(pending), resource, member, member.email());
+            case "toApprove" -> BookingMails.toApprove(booking(pending), resource, member, member.email(), Locale.ENGLISH);
             case "welcome" -> MemberMails.welcome(member, STUDIO, TOKEN);
             case "invitation" -> MemberMails.invitation(member, STUDIO, TOKEN);
             case "passwordReset" -> MemberMails.passwordReset(member, STUDIO, TOKEN);
@@ -273,7 +274,7 @@ class BookpostComposerTest {
 
     private static Resource resource(String name) {
         TimeRules rules = new TimeRules(
-                STUDIO.zone(), new OpeningHours(Map.of()), List.of(), List.of(), 0, 0, 0, 30);
+                STUDIO.zone(), new OpeningHours(Map.of()), DayRange.UNLIMITED, List.of(), List.of(), 0, 0, 0, 30);
         return new Resource(
                 BOOKING, STUDIO, text(name, name), text("", ""), text("", ""), text("Studio C, 3rd floor", "스튜디오 C, 3층"),
                 1, 12, Approval.MANUAL, Duration.ofDays(1), Duration.ofDays(1), false, 0, rules);

@@ -1,6 +1,5 @@
 package dev.bookpost.domain;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -21,7 +20,6 @@ public interface Transactions {
     }
 
     /** Like {@link #call}, for booking work that arrives in bursts and may wait for locks. It must leave connections for readers. */
-    @Internal
     default <R> R callAsWriter(Function<Transaction, R> work) {
         return call(work);
     }

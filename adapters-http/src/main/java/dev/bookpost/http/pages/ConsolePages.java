@@ -1,6 +1,5 @@
 package dev.bookpost.http.pages;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.http.pages.internal.PageFeatures;
 import io.javalin.config.RoutesConfig;
 
@@ -17,7 +16,6 @@ public final class ConsolePages {
         addTo(routes, PageFeatures.NONE, false);
     }
 
-    @Internal
     public void addTo(RoutesConfig routes, PageFeatures features, boolean hasTestInbox) {
         ServiceConsole.mount(pages, pages.useCases().mails(), features, hasTestInbox, routes, route -> !MailListPages.has(route));
     }

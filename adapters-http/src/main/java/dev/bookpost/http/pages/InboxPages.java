@@ -7,7 +7,6 @@ import dev.bookpost.application.demo.internal.Tour;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.http.pages.Pages.Message;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -47,7 +46,6 @@ public record InboxPages(Pages pages, Inbox inbox) {
         addTo(routes, Optional.empty());
     }
 
-    @Internal
     public void addTo(RoutesConfig routes, Optional<Tour> tour) {
         new DemoPages(pages, inbox.secret(), tour.orElse(null)).addTo(routes);
         routes.get("/inbox", this::list);

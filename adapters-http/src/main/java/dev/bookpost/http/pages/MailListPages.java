@@ -1,7 +1,6 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.desk.Mails;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.http.outbox.internal.Console;
 import dev.bookpost.http.pages.internal.PageFeatures;
 import io.javalin.config.RoutesConfig;
@@ -13,7 +12,6 @@ public record MailListPages(Pages pages, Mails mails) {
         addTo(routes, PageFeatures.NONE);
     }
 
-    @Internal
     public void addTo(RoutesConfig routes, PageFeatures features) {
         ServiceConsole.mountScript(routes);
         ServiceConsole.mount(pages, mails, features, false, routes, MailListPages::has); // lists show no inbox

@@ -10,7 +10,6 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Brand;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.ConsoleOnly;
@@ -66,7 +65,6 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     }
 
     /** Whether the request is for the one page that other sites may frame. */
-    @Internal
     public static boolean isEmbedded(Context ctx) {
         return EmbeddedTimetable.isAt(ctx.path());
     }

@@ -17,7 +17,7 @@ record ResourceDays(Page page, Resource resource) {
 
     /** Returns the days in words, such as "2 March to 6 April", or an empty string if there are none. */
     String text() {
-        DayRange days = resource.ownRules().hours().days();
+        DayRange days = resource.ownRules().days();
         LocalDate first = days.first();
         LocalDate last = days.last();
         if (last == null) {
@@ -41,7 +41,7 @@ record ResourceDays(Page page, Resource resource) {
     /** Tells staff why members cannot book all of a workshop or course, or returns an empty string if nothing is in their way. */
     String obstacle() {
         TimeRules rules = resource.withoutClosures().ownRules();
-        DayRange days = rules.hours().days();
+        DayRange days = rules.days();
         if (resource.archived() || days.last() == null) {
             return "";
         }
@@ -59,13 +59,12 @@ record ResourceDays(Page page, Resource resource) {
 
     /** Whether the hours have no session between the first and the last day. */
     boolean hasNoSession() {
-        return resource.ownRules().hours().days().last() != null
-                && lastWeek().findAny().isEmpty();
+        return resource.ownRules().days().last() != null && lastWeek().findAny().isEmpty();
     }
 
     private Stream<Slot> lastWeek() {
         TimeRules rules = resource.withoutClosures().ownRules();
-        return Stream.iterate(rules.hours().days().last(), day -> day.minusDays(1))
+        return Stream.iterate(rules.days().last(), day -> day.minusDays(1))
                 .limit(7)
                 .flatMap(day -> rules.scheduledOn(day).stream());
     }
@@ -92,12 +91,12 @@ record ResourceDays(Page page, Resource resource) {
 
     /** Returns how many dates a weekly series from this time has. */
     int weeksFrom(Slot first, int wanted) {
-        return resource.ownRules().hours().days().weeksFrom(LocalDate.ofInstant(first.start(), times().zone()), wanted);
+        return resource.ownRules().days().weeksFrom(LocalDate.ofInstant(first.start(), times().zone()), wanted);
     }
 
     /** Says when a series ends, or returns an empty string if there is no last day. */
     String seriesEnd() {
-        LocalDate last = resource.ownRules().hours().days().last();
+        LocalDate last = resource.ownRules().days().last();
         return last == null ? "" : page.text("series.lastDay", format("day", last));
     }
 

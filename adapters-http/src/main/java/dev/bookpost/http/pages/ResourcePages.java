@@ -96,7 +96,7 @@ public record ResourcePages(Pages pages) {
 
         /** Why nothing is free on this day. */
         String reason(LocalDate day) {
-            if (!resource.ownRules().hours().days().includes(day)) {
+            if (!resource.ownRules().days().includes(day)) {
                 return page.text("resource.noSession");
             }
             return switch (resource.rules().whyNothingIsFree(day, minutes, page.now())) {
@@ -129,7 +129,7 @@ public record ResourcePages(Pages pages) {
         Resource resource = page.member().map(known::openTo).orElse(known);
         LocalDate today = LocalDate.ofInstant(page.now(), resource.rules().zone());
         LocalDate day = ctx.queryParamAsClass("day", LocalDate.class).getOrNull();
-        DayRange days = resource.ownRules().hours().days();
+        DayRange days = resource.ownRules().days();
         LocalDate wanted = days.startingFrom(day == null ? today : day);
         LocalDate first = ctx.queryParamAsClass("week", LocalDate.class)
                 .getOrDefault(today.plusWeeks(ChronoUnit.WEEKS.between(today, wanted)));

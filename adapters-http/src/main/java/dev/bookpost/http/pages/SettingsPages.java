@@ -24,6 +24,7 @@ import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import io.javalin.config.RoutesConfig;
@@ -233,7 +234,8 @@ public record SettingsPages(Pages pages) {
                 OpeningHours.DAYS.stream().limit(5).collect(toMap(day -> day, day -> "09:00-18:00"));
         return new Resource(
                 null, studio, NONE, NONE, NONE, NONE, 1, 12, Approval.AUTOMATIC, Duration.ofDays(1), Duration.ofDays(1),
-                false, 0, new TimeRules(studio.zone(), new OpeningHours(hours), List.of(), List.of(60), 60, 0, 1, 30));
+                false, 0, new TimeRules(
+                studio.zone(), new OpeningHours(hours), DayRange.UNLIMITED, List.of(), List.of(60), 60, 0, 1, 30));
     }
 
     static Form showing(Page page, Resource resource) {

@@ -2,7 +2,6 @@ package dev.bookpost.http.pages;
 
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.http.Limits;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -15,7 +14,6 @@ public record StudioPages(Pages pages, Limits limits) {
         addTo(routes, false);
     }
 
-    @Internal
     public void addTo(RoutesConfig routes, boolean hasEventWebhook) {
         new ImportPages(pages).addTo(routes); // before /studio/members/{id}
         new MemberListPage(pages).addTo(routes);

@@ -21,7 +21,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.persistence.generated.tables.records.BookingRecord;
 import dev.bookpost.persistence.jdbc.ResultRow;
@@ -80,18 +79,6 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
     }
 
     @Override
-    public List<Booking> lockOverdue(Instant now, int limit) {
-        return db.selectFrom(BOOKING)
-                .where(BOOKING.STATUS.eq(Status.PENDING.name()))
-                .and(BOOKING.HOLD_UNTIL.le(now))
-                .orderBy(BOOKING.HOLD_UNTIL)
-                .limit(limit)
-                .forUpdate()
-                .skipLocked()
-                .fetch(JooqBookingRepository::toBooking);
-    }
-
-    @Override
     public List<Booking> lockAhead(Member member, Instant now) {
         return db.selectFrom(BOOKING)
                 .where(BOOKING.MEMBER_ID.eq(member.id()))
@@ -138,8 +125,8 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
     }
 
     @Override
-    public Optional<ReminderRefreshQueue> reminderRefreshQueue() {
-        return Optional.of(new JooqReminderRefreshQueue(db));
+    public ReminderRefreshQueue reminderRefreshQueue() {
+        return new JooqReminderRefreshQueue(db);
     }
 
     @Override
@@ -161,9 +148,8 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
         return list(matches(filter), request);
     }
 
-    @Internal
     @Override
-    public Page<Booking> listIncluding(Set<UUID> resourceIds, Slot period, Page.Request request) {
+    public Page<Booking> listOf(Set<UUID> resourceIds, Slot period, Page.Request request) {
         return list(matches(resourceIds, period), request);
     }
 
@@ -210,7 +196,6 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                 BOOKING.ENDS_AT.eq(slot.end())));
     }
 
-    @Internal
     @Override
     public Map<Booking, Member> liveAtAny(Map<UUID, List<Slot>> timesByResource) {
         return timesByResource.isEmpty() ? Map.of() : withMembers(IS_LIVE.and(BookingQueries.isAtAny(timesByResource)));
@@ -260,7 +245,6 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
         return new OccupancyReader(db, span).occupancies(resources);
     }
 
-    @Internal
     @Override
     public Occupancy occupancyToBook(Resource resource, Slot span) {
         return new OccupancyReader(db, span).occupancyToBook(resource);
@@ -271,14 +255,11 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
         return new OccupancyReader(db, period).sharedSchedule();
     }
 
-    @Internal
     @Override
-    public boolean lockIdIfSupported(UUID id) {
+    public void lockId(UUID id) {
         new ScheduleLocks(db).lockBookingId(id);
-        return true;
     }
 
-    @Internal
     @Override
     public List<Booking> findStartingAt(UUID memberId, Instant start) {
         return BookingQueries.OF_MEMBER_AT.on(db)
@@ -287,7 +268,6 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                 .fetch(JooqBookingRepository::readBooking);
     }
 
-    @Internal
     @Override
     public List<Booking> findEndingAfter(Collection<UUID> memberIds, Instant moment) {
         return BookingQueries.OF_MEMBERS_AFTER.on(db)
@@ -296,13 +276,11 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                 .fetch(JooqBookingRepository::readBooking);
     }
 
-    @Internal
     @Override
     public Map<UUID, Map<Slot, Integer>> countLiveByResource(Filter filter) {
         return countLiveByResource(matches(filter));
     }
 
-    @Internal
     @Override
     public Map<UUID, Map<Slot, Integer>> countLiveOf(Set<UUID> resourceIds, Slot period) {
         return countLiveByResource(matches(resourceIds, period));

@@ -20,7 +20,6 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Brand;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.booking.internal.DayRange;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.generated.tables.records.ResourceRecord;
@@ -121,13 +120,11 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
         return new ScheduleLocks(db).lockWithShared(ids);
     }
 
-    @Internal
     @Override
     public List<Resource> lockDuring(UUID id, List<Slot> slots) {
         return new ScheduleLocks(db).lockDuring(id, slots);
     }
 
-    @Internal
     @Override
     public Function<UUID, Resource> lookupOf(Stream<UUID> ids) {
         UUID[] wanted = ids.distinct().toArray(UUID[]::new);
@@ -159,7 +156,7 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
                 rules.lengths().toArray(Integer[]::new), rules.everyMinutes(), rules.breakMinutes(),
                 rules.noticeHours(), rules.horizonDays(), resource.freeCancelHours(), resource.maxPerMember(),
                 resource.requirements().pass(), resource.requirements().teacher(), resource.requirements().room(),
-                rules.hours().days().first(), rules.hours().days().last());
+                rules.days().first(), rules.days().last());
         db.insertInto(RESOURCE).set(row).onConflict(RESOURCE.ID).doUpdate().set(row).execute();
     }
 
@@ -178,9 +175,8 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
     static Resource toResource(ResourceRecord row, Studio studio) {
         TimeRules rules = new TimeRules(
                 ZoneId.of(row.getTimeZone()), new OpeningHours(Json.read(row.getHours(), TEXTS)),
-                Json.read(row.getClosures(), CLOSURES), List.of(row.getLengths()),
-                row.getEveryMinutes(), row.getBreakMinutes(), row.getNoticeHours(), row.getHorizonDays())
-                .withDays(new DayRange(row.getFirstDay(), row.getLastDay()));
+                new DayRange(row.getFirstDay(), row.getLastDay()), Json.read(row.getClosures(), CLOSURES), List.of(row.getLengths()),
+                row.getEveryMinutes(), row.getBreakMinutes(), row.getNoticeHours(), row.getHorizonDays());
         return new Resource(
                 row.getId(), studio, text(row.getNames()), text(row.getSection()),
                 text(row.getDescriptions()), text(row.getLocations()), row.getCapacity(), row.getFreeCancelHours(),

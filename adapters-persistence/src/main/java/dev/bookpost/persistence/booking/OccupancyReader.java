@@ -175,7 +175,7 @@ final class OccupancyReader {
                     .filter(resource::hasSessionAt)
                     .forEach(start -> timesOf(resource.id()).add(TimeInUse.heldAt(resource, start)));
         }
-        return SharedSchedule.of(resources, sharedTimes, substitutions);
+        return new SharedSchedule(resources, sharedTimes, substitutions);
     }
 
     private List<TimeInUse> timesOf(UUID resourceId) {

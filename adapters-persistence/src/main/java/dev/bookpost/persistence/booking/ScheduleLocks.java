@@ -28,13 +28,8 @@ import org.jspecify.annotations.NullMarked;
  * lock covers the rows of all shared resources, and the schedule exclusively. The overview of the package
  * {@code dev.bookpost.application.booking} lists which change takes which.
  *
- * <p>The rows exclude processes of release 0.8, which take no advisory locks. The schedule excludes bookings of a resource that became
- * shared after those rows were chosen. Adding a shared resource, or making one shared, takes the wide lock too, and so waits for a 0.8
- * change that holds the rows.
- *
- * <p>One gap remains while 0.8 is running. Its change misses a newly shared resource if 0.8 saved that resource meanwhile, or if the change
- * was still waiting for the rows when the resource was committed. Until that change commits, a new booking of the resource has no lock in
- * common with it, and both can take the same teacher or room.
+ * <p>The wide lock needs both parts. The rows let its holder change the bookings and waitlists of those resources. The schedule excludes
+ * bookings of a resource that became shared after the rows were chosen.
  */
 @NullMarked
 record ScheduleLocks(DSLContext db) {

@@ -54,9 +54,8 @@ public record JooqDirectoryRepository(DSLContext db) implements DirectoryReposit
     }
 
     @Override
-    public boolean lockForImport() {
+    public void lockForImport() {
         db.fetch("select pg_advisory_xact_lock(?)", IMPORT_LOCK);
-        return true;
     }
 
     @Override

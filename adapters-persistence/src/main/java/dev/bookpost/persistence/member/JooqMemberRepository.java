@@ -21,7 +21,6 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.persistence.generated.tables.records.MemberRecord;
 import dev.bookpost.persistence.generated.tables.records.MemberTokenRecord;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
@@ -107,7 +106,6 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
         return toMember(db.fetchSingle(MEMBER, MEMBER.ID.eq(id)));
     }
 
-    @Internal
     @Override
     public Map<UUID, Member> byId(Collection<UUID> ids) {
         return db.selectFrom(MEMBER)
@@ -115,7 +113,6 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
                 .fetchMap(MEMBER.ID, JooqMemberRepository::toMember);
     }
 
-    @Internal
     @Override
     public Optional<Member> findUnlessErased(UUID id) {
         return db.fetchOptional(MEMBER, MEMBER.ID.eq(id), MEMBER.NAME.ne("")).map(row -> toMember(row));
@@ -234,7 +231,6 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
         return token;
     }
 
-    @Internal
     @Override
     public Token issueUnsubscribe(Member member, Instant now) {
         Token token = Token.of(Purpose.UNSUBSCRIBE, now);

@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -75,7 +74,7 @@ public record JooqWaitlistRepository(DSLContext db) implements WaitlistRepositor
     }
 
     @Override
-    public List<WaitlistEntry> competingWith(Resource resource, Slot period, Supplier<Collection<UUID>> competitorIds) {
+    public List<WaitlistEntry> competingWith(Resource resource, Slot period) {
         SqlTemplate query = resource.requirements().isShared() ? OVERLAPPING_OF_SHARED : OVERLAPPING_OF_RESOURCE;
         return query.on(db)
                 .bind(WAITLIST_ENTRY.RESOURCE_ID, resource.id())

@@ -13,7 +13,6 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
 import java.util.UUID;
@@ -29,7 +28,6 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
         return mark(actor, id, attendance, Projection.BOOKING);
     }
 
-    @Internal
     public BookingView markAndView(Member actor, UUID id, @Nullable Attendance attendance) {
         return mark(actor, id, attendance, Projection.VIEW);
     }
@@ -50,7 +48,6 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
         return waive(actor, id, Projection.BOOKING);
     }
 
-    @Internal
     public BookingView waiveAndView(Member actor, UUID id) {
         return waive(actor, id, Projection.VIEW);
     }

@@ -23,10 +23,6 @@ import java.util.stream.Stream;
  */
 public record Agenda(Resource resource, List<Visit> visits, Slot day, Instant now, SharedSchedule shared) {
 
-    public Agenda(Resource resource, List<Visit> visits, Slot day, Instant now) {
-        this(resource, visits, day, now, SharedSchedule.EMPTY);
-    }
-
     public enum Kind { BOOKED, CLOSED, FREE, NOTHING }
 
     /**

@@ -18,7 +18,6 @@ import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,14 +39,6 @@ public record Approvals(
 
     private static final Duration HOLD_FOR_STRANGERS = Duration.ofMinutes(30);
     private static final int MOST_AHEAD = 200;
-
-    /** Uses a lifecycle whose listeners are the booking emails and the reminders. */
-    public Approvals(
-            Transactions transactions, Reminders reminders, EmailAddress operators, boolean confirmedEmailOnly,
-            Clock clock) {
-        this(transactions, reminders, operators, confirmedEmailOnly, clock, new BookingLifecycle(
-                List.of(new BookingNotifications(operators, confirmedEmailOnly, clock), reminders), clock));
-    }
 
     BookingState stateOfNew(List<Booking> ahead, Resource resource, Slot slot, Member member, Member actor) {
         Instant now = clock.instant();
@@ -100,7 +91,6 @@ public record Approvals(
     }
 
     /** Returns how many more bookings of a resource a member with these upcoming bookings can make. */
-    @Internal
     public static int bookingsLeft(List<Booking> ahead, Resource resource) {
         int ofResource = (int) ahead.stream().filter(booking -> booking.resourceId().equals(resource.id())).count();
         int inAll = MOST_AHEAD - ahead.size();
@@ -121,14 +111,13 @@ public record Approvals(
     /** To be called when a member's address was corrected, for bookings of which the old one refused the last mail. */
     public void announceAgain(Transaction tx, Member member) {
         BookingLocks locks = lifecycle.lockMemberKeepingSeats(tx, member.id());
-        new FailedDetails(locks.forEmails(), this::waitsForAddress, clock.instant()).sendAgain(member);
+        new FailedDetails(locks, this::waitsForAddress, clock.instant()).sendAgain(member);
     }
 
     /**
      * To be called when a member has been saved with a confirmed address, which may be the one that they had. It does not take the
      * caller's {@link BookingLocks}, which hold the member as they were before.
      */
-    @Internal
     public void afterConfirmation(Transaction tx, Member before, Member confirmed) {
         if (!before.emailConfirmed()) {
             confirmHeld(tx, confirmed);
@@ -159,7 +148,6 @@ public record Approvals(
         return decide(operator, id, seen, BookingState.confirmed(clock.instant()), Projection.BOOKING);
     }
 
-    @Internal
     public BookingView approveAndView(Member operator, UUID id, Integer seen) {
         return decide(operator, id, seen, BookingState.confirmed(clock.instant()), Projection.VIEW);
     }
@@ -172,7 +160,6 @@ public record Approvals(
         return decide(operator, id, seen, rejection(reason), Projection.BOOKING);
     }
 
-    @Internal
     public BookingView rejectAndView(Member operator, UUID id, Integer seen, String reason) {
         return decide(operator, id, seen, rejection(reason), Projection.VIEW);
     }

@@ -17,7 +17,6 @@ import dev.bookpost.domain.booking.UnitAssignment;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.internal.Freed;
@@ -48,41 +47,11 @@ public final class BookingLifecycle {
 
     private final List<BookingListener> listeners;
     private final Clock clock;
-    private final boolean scheduledJobs;
-    private final boolean hourLocks;
     private final BookingQueue queue = new BookingQueue();
 
     public BookingLifecycle(List<BookingListener> listeners, Clock clock) {
-        this(listeners, clock, true, false);
-    }
-
-    private BookingLifecycle(List<BookingListener> listeners, Clock clock, boolean scheduledJobs, boolean hourLocks) {
         this.listeners = List.copyOf(listeners);
         this.clock = clock;
-        this.scheduledJobs = scheduledJobs;
-        this.hourLocks = hourLocks;
-    }
-
-    /** Returns a lifecycle for a caller that runs no scheduled jobs, so that no work may be left to them. */
-    BookingLifecycle withoutScheduledJobs() {
-        return new BookingLifecycle(listeners, clock, false, hourLocks);
-    }
-
-    /**
-     * Lets a change lock only its own resource and hours, and the people who wait for the time that it frees. No listener may then expect
-     * anything else to be locked.
-     */
-    @Internal
-    public BookingLifecycle withHourLocks() {
-        return new BookingLifecycle(listeners, clock, scheduledJobs, true);
-    }
-
-    boolean hasScheduledJobs() {
-        return scheduledJobs;
-    }
-
-    boolean hasHourLocks() {
-        return hourLocks;
     }
 
     /** Returns the queue in which new bookings wait before they open a transaction. */
@@ -96,7 +65,6 @@ public final class BookingLifecycle {
      * @param frees returns the times that the change can free
      * @param change is given the locked booking
      */
-    @Internal
     public <R> R changeInPlace(
             Transactions transactions,
             Function<Transaction, Booking> find,
@@ -106,7 +74,6 @@ public final class BookingLifecycle {
     }
 
     /** Runs a member's request for a time in a transaction of its own, under hour locks if they are enough. It can run twice. */
-    @Internal
     public <R> R requestTime(
             Transactions transactions, UUID resourceId, Slot slot, UUID memberId, Function<BookingLocks, R> work) {
         return new NarrowChanges(transactions, this).request(resourceId, slot, tx -> List.of(memberId), work);
@@ -118,7 +85,6 @@ public final class BookingLifecycle {
     }
 
     /** Like {@link #lockFor(Transaction, Collection)}, for a change that frees other times than those of the bookings. */
-    @Internal
     public BookingLocks lockFor(Transaction tx, Collection<Booking> bookings, Freed freed) {
         BookingLocks locks = new BookingLocks(tx, this);
         locks.lockResources(bookings.stream().map(Booking::resourceId));
@@ -137,7 +103,6 @@ public final class BookingLifecycle {
     }
 
     /** Like {@link #lockToBook}, for a change that can also free these times. */
-    @Internal
     public BookingLocks lockToChange(Transaction tx, UUID resourceId, List<UUID> memberIds, Freed freed) {
         BookingLocks locks = new BookingLocks(tx, this);
         locks.lockResources(Stream.of(resourceId));
@@ -161,7 +126,7 @@ public final class BookingLifecycle {
     }
 
     private Stream<UUID> waitingMembers(BookingLocks locks, List<UUID> memberIds, Freed freed) {
-        if (!hourLocks || freed.anyTime()) {
+        if (freed.anyTime()) {
             locks.coverAllEntries();
             return listeners.stream()
                     .flatMap(listener -> listener.membersToLock(locks.tx(), locks.resourceIds()).stream());
@@ -194,7 +159,6 @@ public final class BookingLifecycle {
     }
 
     /** Like {@link #lockMember(Transaction, UUID)}, for a change that frees none of the member's seats. */
-    @Internal
     public BookingLocks lockMemberKeepingSeats(Transaction tx, UUID memberId) {
         return lockMember(tx, memberId, upcoming -> Freed.NOTHING);
     }
@@ -288,8 +252,7 @@ public final class BookingLifecycle {
                 .findFirst();
     }
 
-    /** Like {@link Seats#objectionToMember}, for the upcoming times that several members want without the help of staff. */
-    @Internal
+    /** Reads what decides whether these members could take a free seat without the help of staff. It needs no lock. */
     public Eligibility eligibilityOf(Transaction tx, Set<UUID> memberIds) {
         Instant now = now();
         OwnOverlaps ahead = new OwnOverlaps(tx, tx.bookings().findEndingAfter(memberIds, now), now);
@@ -302,7 +265,6 @@ public final class BookingLifecycle {
                         .findFirst());
     }
 
-    @Internal
     public Instant now() {
         return clock.instant();
     }

@@ -7,7 +7,6 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Instant;
@@ -32,7 +31,6 @@ public interface BookingListener {
         return Optional.empty();
     }
     /** Like {@link #objectionTo}, for several members, and times that end after a moment. */
-    @Internal
     default Eligibility eligibilityOf(Transaction tx, Set<UUID> memberIds, Instant from) {
         return (memberId, resource, slot) -> objectionTo(tx, memberId, resource, slot);
     }
@@ -43,13 +41,11 @@ public interface BookingListener {
     }
 
     /**
-     * Returns the waitlist entries that could get a freed time. A lifecycle {@linkplain BookingLifecycle#withHourLocks with hour
-     * locks} calls this instead of {@link #membersToLock}, if it knows the times.
+     * Returns the waitlist entries that could get a freed time. The lifecycle calls this instead of {@link #membersToLock}, if it knows the times.
      *
      * @param memberIds whose bookings are changed
      * @throws WideLockNeeded if the locks do not cover one of them
      */
-    @Internal
     default List<WaitlistEntry> entriesToLock(BookingLocks locks, List<UUID> memberIds, Freed freed) {
         return List.of();
     }

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.ChangeNotes;
-import dev.bookpost.application.booking.internal.LockedBookings;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
@@ -13,7 +12,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.util.HashMap;
@@ -72,7 +70,6 @@ public final class BookingLocks {
     }
 
     /** Returns the period for which teachers and rooms are locked, if these are hour locks. */
-    @Internal
     public Optional<Slot> lockedPeriod() {
         return Optional.ofNullable(lockedPeriod);
     }
@@ -99,7 +96,6 @@ public final class BookingLocks {
     }
 
     /** Reads the waitlist entries that may be promoted or ended under these locks, in order of joining. */
-    @Internal
     public List<WaitlistEntry> coveredEntries() {
         if (coversAllEntries) {
             return tx.waitlists().ofResources(resourceIds());
@@ -107,7 +103,6 @@ public final class BookingLocks {
         return entryIds.isEmpty() ? List.of() : tx.waitlists().findAll(entryIds);
     }
 
-    @Internal
     public BookingLifecycle lifecycle() {
         return lifecycle;
     }
@@ -159,61 +154,28 @@ public final class BookingLocks {
     /** Saves a locked resource, so that later steps of the transaction see the change. */
     void save(Resource resource) {
         tx.resources().save(resource);
-        if (!resource(resource.id()).requirements().isShared()) {
-            lockIfShared(tx, resource);
+        if (resource.requirements().isShared()
+                && !resource(resource.id()).requirements().isShared()) {
+            // The later steps can promote someone, who now needs the teacher or room.
+            tx.resources().lockWithShared(List.of(resource.id()));
         }
         tx.events().add(StudioEvent.resourceUpdated(resource.id(), lifecycle.now()));
         resources.put(resource.id(), resource);
     }
 
-    /** Takes the wide lock if a resource was just saved with a teacher or room, to wait for changes that took that lock without it. */
-    static void lockIfShared(Transaction tx, Resource saved) {
-        if (saved.requirements().isShared()) {
-            tx.resources().lockWithShared(List.of(saved.id()));
-        }
-    }
-
     /** Returns the arguments and notes of the change that holds these locks. */
-    @Internal
     public ChangeNotes notes() {
         return notes;
     }
 
-    /** Whether the caller reports this booking's move in a summary, so that listeners must send no email about it. */
-    public boolean isMoveSummarized(UUID bookingId) {
-        return notes.isMoveSummarized(bookingId);
-    }
-
-    /** Records why this transaction cancels whole sessions, for the emails to their waitlists. */
-    public void setClosingReason(String reason) {
-        notes.setClosingReason(reason);
-    }
-
-    /** Returns why this transaction cancels whole sessions, or an empty string. */
-    public String closingReason() {
-        return notes.closingReason();
-    }
-
-    /** Whether this transaction let the booking take over the visit of a late cancellation. */
-    public boolean isRetaken(UUID bookingId) {
-        return notes.isRetaken(bookingId);
-    }
-
     /** Reads the view of a booking whose resource is locked. */
-    @Internal
     public BookingView view(Booking booking) {
         return BookingView.of(facts, booking, resource(booking.resourceId()), lifecycle.now());
     }
 
     /** Returns the facts that the steps under these locks share. */
-    @Internal
     public BookingFacts facts() {
         return facts;
-    }
-
-    @Internal
-    public LockedBookings forEmails() {
-        return new EmailLocks(this);
     }
 
     ChangePolicy policyAfter(BookingEvent event) {

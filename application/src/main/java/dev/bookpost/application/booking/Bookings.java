@@ -22,7 +22,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Typed;
 import java.time.Clock;
 import java.time.Instant;
@@ -59,7 +58,6 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
      * @param allowOverlap whether the member may have another booking at that time
      * @param passId the pass to charge; null: the first that can pay
      */
-    @Internal
     public BookingResult bookAndView(
             UUID callerId, Member actor, Wish wish, BookingWindow window, boolean allowOverlap, UUID passId) {
         return newBookings().book(callerId, actor, wish, new NewBookings.Options(window, false, allowOverlap, passId));
@@ -108,7 +106,6 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         return changes().cancel(actor, id, reason, seen, ChangeConsent.of(true), Projection.BOOKING);
     }
 
-    @Internal
     public BookingView cancelAndView(Member actor, UUID id, String reason, Integer seen, boolean memberAsked) {
         return changes().cancel(actor, id, reason, seen, ChangeConsent.of(memberAsked), Projection.VIEW);
     }
@@ -118,7 +115,6 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         return cancelWith(ChangeConsent.EXCUSED, actor, id, reason);
     }
 
-    @Internal
     public Booking cancelWith(ChangeConsent consent, Member actor, UUID id, String reason) {
         return changes().cancel(actor, id, reason, null, consent, Projection.BOOKING);
     }
@@ -147,26 +143,22 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
     }
 
     /** If staff move it at the member's request, her deadline applies. The other rules remain those for staff. */
-    @Internal
     public Booking rescheduleWith(ChangeConsent consent, Member actor, UUID id, Slot slot) {
         BookingChanges.MoveOptions options = new BookingChanges.MoveOptions(BookingWindow.ENFORCED, null, true, consent);
         return changes().reschedule(actor, id, slot, options, Projection.BOOKING);
     }
 
-    @Internal
     public BookingView rescheduleAndView(
             Member actor, UUID id, Slot slot, BookingWindow window, Integer seen, boolean allowOverlap) {
         return changes().reschedule(actor, id, slot, new BookingChanges.MoveOptions(window, seen, allowOverlap), Projection.VIEW);
     }
 
     /** Adds someone who came to a session that has ended. If she lacks a pass, a single visit can be issued with the booking. */
-    @Internal
     public Booking addAttendee(Member actor, Wish wish, boolean singleVisit) {
         return new RegisterCorrections(transactions, approvals.lifecycle()).addAttendee(actor, wish, singleVisit);
     }
 
     /** Records that a session which has ended did not take place, and returns how many bookings that cancelled. */
-    @Internal
     public int recordNotHeld(Member actor, UUID resourceId, Slot session, String reason) {
         return new RegisterCorrections(transactions, approvals.lifecycle()).recordNotHeld(actor, resourceId, session, reason);
     }
@@ -184,7 +176,6 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         return transactions.call(tx -> listVisible(tx, reader, filter, request));
     }
 
-    @Internal
     public Page<BookingView> listViews(Member reader, Filter filter, Page.Request request) {
         return transactions.call(tx -> {
             Page<Booking> page = listVisible(tx, reader, filter, request);
@@ -271,7 +262,6 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         return reason == null || reason.isBlank() ? null : clean(reason, LONGEST_REASON, "reason");
     }
 
-    @Internal
     public static String cleanNote(String note) {
         return clean(note, LONGEST_NOTE, "note");
     }

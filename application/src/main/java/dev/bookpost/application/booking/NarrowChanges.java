@@ -99,7 +99,7 @@ record NarrowChanges(Transactions transactions, BookingLifecycle lifecycle) {
 
     private <R> R run(BiFunction<Transaction, Boolean, R> attempt) {
         try {
-            return transactions.callAsWriter(tx -> attempt.apply(tx, lifecycle.hasHourLocks()));
+            return transactions.callAsWriter(tx -> attempt.apply(tx, true));
         } catch (WideLockNeeded restart) {
             return transactions.callAsWriter(tx -> attempt.apply(tx, false));
         }

@@ -51,15 +51,15 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                 .queue()
                 .book(
                         new BookingQueue.Request(wish.resourceId(), wish.slot(), actor.role(), options.window()),
-                        () -> book(callerId, actor, wish, options, id, note),
+                        () -> book(actor, wish, options, id, note),
                         () -> wish.requestKey() != null
                                 && transactions
                                         .call(tx -> tx.bookings().find(id))
                                         .isPresent());
     }
 
-    private BookingResult book(UUID callerId, Member actor, Wish wish, Options options, UUID id, String note) {
-        return withLocks(callerId, wish, id, locks -> {
+    private BookingResult book(Member actor, Wish wish, Options options, UUID id, String note) {
+        return withLocks(wish, id, locks -> {
             Transaction tx = locks.tx();
             Access.refuseIfRevoked(tx, actor);
             Resource resource = TimeChecks.asOffered(locks.resource(wish.resourceId()), actor, options.window());
@@ -120,18 +120,19 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
         locks.notes().choosePass(bookingId, passId);
     }
 
-    private BookingResult withLocks(UUID callerId, Wish wish, UUID id, Function<BookingLocks, BookingResult> work) {
+    private BookingResult withLocks(Wish wish, UUID id, Function<BookingLocks, BookingResult> work) {
         NarrowChanges changes = new NarrowChanges(transactions, lifecycle());
         return checks().takeTime(
                         wish.slot(),
-                        () -> changes.request(
-                                wish.resourceId(), wish.slot(), tx -> lockKey(tx, callerId, wish, id), work));
+                        () -> changes.request(wish.resourceId(), wish.slot(), tx -> lockKey(tx, wish, id), work));
     }
 
-    /** Locks the request's key, and returns the members to lock. In a store that cannot lock a key, they include its owner. */
-    private static List<UUID> lockKey(Transaction tx, UUID callerId, Wish wish, UUID id) {
-        boolean needsOwner = wish.requestKey() != null && !tx.bookings().lockIdIfSupported(id);
-        return needsOwner ? List.of(wish.memberId(), callerId) : List.of(wish.memberId());
+    /** Locks the request's key, and returns the members to lock. */
+    private static List<UUID> lockKey(Transaction tx, Wish wish, UUID id) {
+        if (wish.requestKey() != null) {
+            tx.bookings().lockId(id);
+        }
+        return List.of(wish.memberId());
     }
 
     static void issueVisitIfNeeded(

@@ -61,16 +61,15 @@ public record Reminders(Clock clock) implements BookingListener {
 
     /** Leaves the rewriting to {@link #refreshQueued}, because an edit can affect thousands of reminders. */
     void refreshLater(Transaction tx, Filter filter) {
-        tx.bookings().reminderRefreshQueue().ifPresentOrElse(queue -> queue.add(filter), () -> remindAgain(tx, filter));
+        tx.bookings().reminderRefreshQueue().add(filter);
     }
 
     /** Rewrites out-of-date reminders, each in its own transaction. Call it regularly, from any number of processes. */
     public void refreshQueued(Transactions transactions, int limit) {
-        List<UUID> ids = transactions.call(
-                tx -> tx.bookings().reminderRefreshQueue().map(queue -> queue.peek(limit)).orElse(List.of()));
+        List<UUID> ids = transactions.call(tx -> tx.bookings().reminderRefreshQueue().peek(limit));
         for (UUID id : ids) {
             transactions.run(tx -> {
-                if (tx.bookings().reminderRefreshQueue().orElseThrow().remove(id)) {
+                if (tx.bookings().reminderRefreshQueue().remove(id)) {
                     tx.bookings().find(id)
                             .flatMap(booking -> tx.members().lock(booking.memberId()))
                             .ifPresent(member -> refresh(tx, id, member));

@@ -72,7 +72,8 @@ public record ResourceForm(
         List<Integer> minutes = faults.read("lengths", lengths, List.of(), "fault.lengths", ResourceForm::readLengths);
         TimeRules rules = new TimeRules(
                 zone,
-                readHours(faults, minutes.stream().min(Integer::compare).orElse(0)).withDays(days.read(faults)),
+                readHours(faults, minutes.stream().min(Integer::compare).orElse(0)),
+                days.read(faults),
                 faults.read("closures", closures, List.of(), "fault.closures", all -> ClosureForm.read(all, zone, now)),
                 minutes,
                 number(faults, "everyMinutes", everyMinutes, 0), number(faults, "breakMinutes", breakMinutes, 0),

@@ -23,7 +23,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.internal.Created;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -50,15 +49,6 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     private static final Page.Request EVERYTHING = new Page.Request(null, 500);
     private static final int REMINDERS_REFRESHED_AT_ONCE = 20;
 
-    /**
-     * Uses a lifecycle without a waitlist, and rewrites reminders in the transaction of each edit. With the other
-     * constructor, the caller schedules {@link Reminders#refreshQueued}.
-     */
-    public Resources(Transactions transactions, Reminders reminders, Clock clock) {
-        this(transactions, reminders, clock,
-                new Approvals(transactions, reminders, null, false, clock).lifecycle().withoutScheduledJobs());
-    }
-
     public Studio studio() {
         return transactions.call(tx -> tx.resources().studio());
     }
@@ -77,7 +67,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
                 adoptFirstZone(tx, present.zone(), studio.zone());
             }
             if (!told(studio).equals(told(present))) {
-                refreshReminders(tx, reminders.upcoming(null, null));
+                reminders.refreshLater(tx, reminders.upcoming(null, null));
             }
             return studio;
         });
@@ -93,7 +83,6 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         return preview(present, form, TypedDays.of(present));
     }
 
-    @Internal
     public Resource preview(Resource present, ResourceForm form, TypedDays days) {
         return form.toResource(present.id(), present.studio(), days, clock.instant());
     }
@@ -107,14 +96,6 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
                 .forEach(operator -> tx.members().save(inChosenZone.applyTo(operator)));
     }
 
-    private void refreshReminders(Transaction tx, Filter filter) {
-        if (lifecycle.hasScheduledJobs()) {
-            reminders.refreshLater(tx, filter);
-        } else {
-            reminders.remindAgain(tx, filter);
-        }
-    }
-
     /** Withdraws or restores the reminders of the times that were closed or reopened, and returns lost visits. */
     private void closuresChanged(Transaction tx, List<Resource> resources, List<Closure> before, List<Closure> after) {
         List<Closure> changed = Stream.concat(before.stream(), after.stream())
@@ -124,7 +105,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         resources.forEach(resource -> ClosedTimes.spanning(changed, resource.rules().zone(), clock.instant())
                 .ifPresent(period -> periods.put(resource, period)));
         new ClosureRefunds(lifecycle).during(tx, periods);
-        periods.forEach((resource, period) -> refreshReminders(
+        periods.forEach((resource, period) -> reminders.refreshLater(
                 tx, new Filter(BookingState.Status.CONFIRMED, resource.id(), null, period.start(), period.end())));
     }
 
@@ -190,7 +171,6 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     }
 
     /** Returns existing resources, in the order of their ids in the list. */
-    @Internal
     public List<Resource> getAll(List<UUID> ids) {
         return ids.isEmpty()
                 ? List.of()
@@ -212,7 +192,6 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         return add(operator, requestKey, form, TypedDays.NONE);
     }
 
-    @Internal
     public Resource add(Member operator, String requestKey, ResourceForm form, TypedDays days) {
         Access.toChange(operator);
         UUID id = UUID.nameUUIDFromBytes((requestKey + form.names()).getBytes(StandardCharsets.UTF_8));
@@ -229,7 +208,6 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     }
 
     /** Like {@link #addOnce}, and tells whether the request was a repeat. */
-    @Internal
     public Created<Resource> addOrReplay(Member operator, String requestKey, ResourceForm form, TypedDays days) {
         Access.toChange(operator);
         UUID id = UUID.nameUUIDFromBytes((operator.id() + " " + requestKey).getBytes(StandardCharsets.UTF_8));
@@ -248,7 +226,6 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     private void saveNew(Transaction tx, Resource resource) {
         tx.resources().save(resource);
-        BookingLocks.lockIfShared(tx, resource);
         tx.events().add(StudioEvent.resourceUpdated(resource.id(), clock.instant()));
     }
 
@@ -258,7 +235,6 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     }
 
     /** Also changes the first and last day. Both functions are given the present resource. */
-    @Internal
     public Resource change(
             Member operator, UUID id, Function<Resource, ResourceForm> form, Function<Resource, TypedDays> days) {
         Access.toChange(operator);
@@ -285,7 +261,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             }
             lifecycle.availabilityChanged(locks);
             if (sessions.mayDiffer() || !told(changed).equals(told(present))) {
-                refreshReminders(tx, reminders.upcoming(id, null));
+                reminders.refreshLater(tx, reminders.upcoming(id, null));
             }
             return changed;
         });
@@ -313,7 +289,6 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     }
 
     /** Like {@link #offers}, and says why a resource has no free time. */
-    @Internal
     public Map<Resource, NextTime> nextTimes() {
         Instant now = clock.instant();
         return transactions.call(tx -> {
@@ -344,7 +319,6 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     }
 
     /** Returns what is taken on these days, of which the last is not one. */
-    @Internal
     public Occupancy occupancyOn(Resource resource, LocalDate from, LocalDate to) {
         return transactions.call(tx -> tx.bookings().occupancy(resource, resource.rules().days(from, to)));
     }

@@ -3,7 +3,6 @@ package dev.bookpost.application.booking;
 import dev.bookpost.application.booking.internal.ExcuseEmail;
 import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.domain.Refusal.Code;
-import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingState;
@@ -13,7 +12,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import java.time.Instant;
 import java.util.Collections;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,64 +37,35 @@ public final class Seats {
         this.locks = locks;
         this.lifecycle = lifecycle;
     }
-    /** Returns the first rule that the request breaks. {@code SLOT_TAKEN} means that it breaks no other. */
-    public Optional<Code> objectionTo(SeatRequest request) {
-        return objectionTo(
-                request,
-                locks.resource(request.resourceId()),
-                () -> upcoming(request),
-                () -> isFree(request.resourceId(), request.slot()));
-    }
-
-    /** Like {@link #objectionTo(SeatRequest)}, with an {@link #occupancy} that the caller has read. It only reads, so it needs no lock. */
-    @Internal
+    /** Returns the first rule that the request breaks. {@code SLOT_TAKEN} means that it breaks no other. It only reads, so it needs no lock. */
     public Optional<Code> objectionTo(SeatRequest request, Occupancy occupancy) {
         return objectionTo(
-                request,
-                occupancy.resource(),
-                () -> upcoming(request),
-                () -> occupancy.isFree(request.slot(), lifecycle.now()));
+                request, occupancy, () -> locks.tx().bookings().findAhead(request.memberId(), lifecycle.now()));
     }
 
     /** Like {@link #objectionTo(SeatRequest, Occupancy)}, with the member's upcoming bookings. */
-    @Internal
     public Optional<Code> objectionTo(SeatRequest request, Occupancy occupancy, List<Booking> upcoming) {
-        return objectionTo(
-                request, occupancy.resource(), () -> upcoming, () -> occupancy.isFree(request.slot(), lifecycle.now()));
+        return objectionTo(request, occupancy, () -> upcoming);
     }
 
-    private List<Booking> upcoming(SeatRequest request) {
-        return locks.tx().bookings().findAhead(request.memberId(), lifecycle.now());
-    }
-
-    private Optional<Code> objectionTo(
-            SeatRequest request, Resource stored, Supplier<List<Booking>> upcoming, BooleanSupplier isFree) {
-        Resource resource = TimeChecks.asOffered(stored, request.actor(), request.window());
+    private Optional<Code> objectionTo(SeatRequest request, Occupancy occupancy, Supplier<List<Booking>> upcoming) {
+        Resource resource = TimeChecks.asOffered(occupancy.resource(), request.actor(), request.window());
         if (resource.archived()) {
             return Optional.of(Code.WRONG_STATE);
         }
         return resource.rules()
                 .objectionTo(request.slot(), lifecycle.now(), request.window())
-                .or(() -> objectionToMember(locks.tx(), lifecycle, request, resource, upcoming.get()))
-                .or(() -> isFree.getAsBoolean() ? Optional.empty() : Optional.of(Code.SLOT_TAKEN));
+                .or(() -> objectionToMember(request, resource, upcoming.get()))
+                .or(() -> occupancy.isFree(request.slot(), lifecycle.now())
+                        ? Optional.empty()
+                        : Optional.of(Code.SLOT_TAKEN));
     }
 
-    /** Returns why this member could not take a free seat. It only reads, so it needs no lock. */
-    public static Optional<Code> objectionToMember(
-            Transaction tx, BookingLifecycle lifecycle, SeatRequest request, Resource resource) {
-        List<Booking> ahead = tx.bookings().findAhead(request.memberId(), lifecycle.now());
-        return objectionToMember(tx, lifecycle, request, resource, ahead);
-    }
-
-    private static Optional<Code> objectionToMember(
-            Transaction tx,
-            BookingLifecycle lifecycle,
-            SeatRequest request,
-            Resource resource,
-            List<Booking> upcoming) {
-        OwnOverlaps ahead = new OwnOverlaps(tx, upcoming, lifecycle.now());
+    /** Returns why this member could not take a free seat. */
+    private Optional<Code> objectionToMember(SeatRequest request, Resource resource, List<Booking> upcoming) {
+        OwnOverlaps ahead = new OwnOverlaps(locks.tx(), upcoming, lifecycle.now());
         return objectionFromUpcoming(ahead, request.memberId(), request.actor().role(), resource, request.slot())
-                .or(() -> lifecycle.objectionTo(tx, request.memberId(), resource, request.slot()));
+                .or(() -> lifecycle.objectionTo(locks.tx(), request.memberId(), resource, request.slot()));
     }
 
     /** Returns why a member's upcoming bookings rule out another one. */
@@ -110,13 +78,7 @@ public final class Seats {
                 ? Optional.of(Code.TOO_MANY_BOOKINGS)
                 : Optional.empty();
     }
-    /** Whether there is a seat, and the teacher and room are available. */
-    public boolean isFree(UUID resourceId, Slot slot) {
-        return occupancy(resourceId, slot).isFree(slot, lifecycle.now());
-    }
-
     /** Reads what is taken at a time, for checking and then taking one seat. Any change to a booking makes it out of date. */
-    @Internal
     public Occupancy occupancy(UUID resourceId, Slot slot) {
         return locks.facts().occupancy(locks.resource(resourceId), slot);
     }
@@ -127,11 +89,6 @@ public final class Seats {
                 : Approvals.stateFor(locks.resource(resourceId), slot, lifecycle.now());
     }
     /** Books a request that passed {@link #objectionTo}. The caller emails the member. */
-    public Booking take(SeatRequest request, String note, BookingState state, BookingDetails details) {
-        return take(request, occupancy(request.resourceId(), request.slot()), note, state, details);
-    }
-
-    @Internal
     public Booking take(
             SeatRequest request, Occupancy occupancy, String note, BookingState state, BookingDetails details) {
         return lifecycle.apply(
@@ -139,11 +96,6 @@ public final class Seats {
     }
 
     /** Books a request that passed {@link #objectionTo}, and tells the member that it came from the waitlist. */
-    public Booking takeFromWaitlist(SeatRequest request, String note) {
-        return takeFromWaitlist(request, occupancy(request.resourceId(), request.slot()), note);
-    }
-
-    @Internal
     public Booking takeFromWaitlist(SeatRequest request, Occupancy occupancy, String note) {
         BookingState state = initialState(request.actor(), request.resourceId(), request.slot());
         return lifecycle.apply(

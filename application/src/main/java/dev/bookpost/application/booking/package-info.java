@@ -28,7 +28,7 @@
  *       move locks both its times. They are taken for booking, moving, cancelling, joining a waitlist, deciding on a request, accepting an
  *       offer, attendance, and emailing the current details.
  *   <li><b>The wide lock</b> covers all resources that name a teacher or room, and the schedule exclusively. It is taken for series,
- *       expired holds, cancelling a class, substitutes, announcements, confirming an address, erasure, and adding or editing a resource.
+ *       expired holds, cancelling a class, substitutes, announcements, confirming an address, erasure, and editing a resource.
  * </ul>
  *
  * <p>Leaving a waitlist frees no seat, so it locks only the resource's row. Hour locks are never widened. {@code NarrowChanges} lists the
@@ -46,8 +46,7 @@
  * {@code RoundTripsTest} limits the round trips of each request.
  *
  * <p>Editing a resource or moving a class can free any time, so it locks everyone who waits for a locked resource. The review of the
- * waitlists takes the wide lock only if it has something to change. If the listeners are not those of {@code StudioLifecycle}, every change
- * takes the wide lock, and includes all waiting members unless it only takes a seat.
+ * waitlists takes the wide lock only if it has something to change.
  *
  * <p>The lock on a resource lets Java look for a free unit. Each booking occupies a numbered unit, and the {@code no_double_booking}
  * exclusion constraint keeps two bookings off the same one. When a request fits the capacity but no single unit is free throughout, later

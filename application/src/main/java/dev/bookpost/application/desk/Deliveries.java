@@ -5,13 +5,10 @@ import dev.bookpost.application.outbox.internal.operations.EmailStatus;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.Delivery;
-import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
-import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -29,11 +26,6 @@ public record Deliveries(Transactions transactions) {
             return new EmailStatus(mail, delivery).deliveredAt();
         }
 
-        /** Whether the email was stored instead of being sent. */
-        public boolean wasCaptured() {
-            return new EmailStatus(mail, delivery).wasCaptured();
-        }
-
         /** Returns why the provider did not send the email, if it reported that. */
         public @Nullable String failure() {
             return new EmailStatus(mail, delivery).failure();
@@ -45,11 +37,6 @@ public record Deliveries(Transactions transactions) {
         return staff().readOnly().details().withStatus(mails).stream()
                 .map(email -> new Entry(email.mail(), email.delivery()))
                 .toList();
-    }
-
-    /** Returns those of the bounced emails that never left their provider. */
-    public Set<UUID> notSent(List<DeliveryFigures.BouncedEmail> bounced) {
-        return staff().readOnly().details().notSent(bounced);
     }
 
     /** Returns the state of the primary provider and then of the fallback, or nothing while no dispatcher runs. */

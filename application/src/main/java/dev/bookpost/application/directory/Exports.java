@@ -21,11 +21,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record Exports(Transactions transactions) {
     private static final int BATCH = 1_000;
-
-    public List<Member> members(Member reader) {
-        Access.toRead(reader);
-        return transactions.call(tx -> tx.directory().all());
-    }
     /** Returns the batch of members that follows this one by name, or the first for null. It is empty at the end. */
     public List<Member> members(Member reader, @Nullable Member last) {
         Access.toRead(reader);

@@ -18,7 +18,6 @@ import dev.bookpost.domain.member.MemberRepository;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.internal.Created;
 import java.time.Clock;
 import java.time.Instant;
@@ -49,7 +48,6 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
     }
 
     /** Like {@link #add}, and tells whether the request was a repeat. */
-    @Internal
     public Created<Member> addOrReplay(Member actor, String email, Profile profile, String key) {
         Access.toRunDesk(actor);
         profile.check().unless(profile.name() != null, "name", "fault.name").refuse();
@@ -86,7 +84,6 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
         });
     }
     /** The old address may be a stranger's, so its links stop working. It is told only if it was confirmed. */
-    @Internal
     public static void retireAddress(Transaction tx, Member before, Member after) {
         if (ownsAddress(tx, before)) {
             throw new Refusal(Code.FORBIDDEN, Map.of("email", "fault.email.owned"), List.of());
@@ -134,7 +131,6 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
     }
 
     /** Whether the member has an address and has yet to choose a password. */
-    @Internal
     public boolean canInvite(Member member) {
         return transactions.call(tx -> canInvite(tx, member));
     }

@@ -11,7 +11,6 @@ import dev.bookpost.domain.feed.Feed;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +41,6 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
      * Like {@link #create}, but refuses if this session has ended meanwhile. A new password revokes the sessions and the feeds, and a
      * feed that was on its way would otherwise outlast both.
      */
-    @Internal
     public IssuedFeed createForSession(@Nullable String session, Member owner, String scopeName, String teacherName) {
         Feed.Scope scope =
                 Faults.readOne("scope", scopeName, Feed.Scope.MEMBER, "fault.unreadable", Feed.Scope::valueOf);

@@ -94,7 +94,7 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
                 .filter(resource -> !resource.isClass())
                 .map(Resource::id)
                 .collect(Collectors.toSet());
-        return visits((tx, request) -> tx.bookings().listIncluding(ids, period, request))
+        return visits((tx, request) -> tx.bookings().listOf(ids, period, request))
                 .filter(visit -> ids.contains(visit.resource().id()));
     }
 

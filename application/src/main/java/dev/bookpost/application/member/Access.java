@@ -5,7 +5,6 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.UUID;
 
 /** Who may do what. Use cases ask here, so it does not matter which page or call leads to them. */
@@ -47,7 +46,6 @@ public final class Access {
      *
      * @param caller the account as it was when the request was authenticated
      */
-    @Internal
     public static void refuseIfRevoked(Transaction tx, Member caller) {
         if (caller.emailConfirmed()) {
             return;

@@ -14,7 +14,6 @@ import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import java.time.Instant;
@@ -109,7 +108,6 @@ public record PassCharges() implements BookingListener {
         return eligibilityOf(tx, Set.of(memberId), slot.start()).objectionTo(memberId, resource, slot);
     }
 
-    @Internal
     @Override
     public Eligibility eligibilityOf(Transaction tx, Set<UUID> memberIds, Instant from) {
         MemberPasses passes = new MemberPasses(tx, memberIds, from);

@@ -10,7 +10,6 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.studio.internal.Created;
@@ -72,7 +71,6 @@ public record Passes(Transactions transactions) {
     }
 
     /** Like {@link #issue}, and tells whether the request was a repeat. */
-    @Internal
     public Created<Pass> issueOrReplay(Member actor, UUID memberId, NewPass request, String key) {
         Access.toRunDesk(actor);
         CheckedTerms terms = CheckedTerms.of(termsOf(request), 0);
@@ -123,7 +121,6 @@ public record Passes(Transactions transactions) {
     }
 
     /** Like {@link #edit}, and also changes which resources the pass covers. The change is given the stored pass, and returns what staff entered. */
-    @Internal
     public Pass editWithResources(Member actor, UUID memberId, UUID id, Function<Pass, NewPass> change) {
         Access.toRunDesk(actor);
         return transactions.call(tx -> {

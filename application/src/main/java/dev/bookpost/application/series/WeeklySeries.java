@@ -31,7 +31,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.waitlist.internal.Freed;
 import java.time.Clock;
 import java.time.Instant;
@@ -72,7 +71,6 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         return bookAndView(first, weeks, skipConflicts).series();
     }
 
-    @Internal
     public SeriesResult bookAndView(SeatRequest first, int weeks, boolean skipConflicts) {
         authorize(first);
         new Faults()
@@ -99,7 +97,6 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
      * @param first a session with that weekly time, which is not after any of the dates
      * @return the member's bookings on the dates
      */
-    @Internal
     public List<Booking> bookDates(SeatRequest first, Set<LocalDate> dates, String typedNote) {
         authorize(first);
         String note = Bookings.cleanNote(typedNote);
@@ -162,7 +159,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         List<Conflict> conflicts = new ArrayList<>();
         List<Booking> upcoming = new ArrayList<>(locks.tx().bookings().findAhead(member.id(), clock.instant()));
         Set<Instant> held = heldStarts(locks, first.resourceId(), upcoming);
-        int dates = rules.hours().days().weeksFrom(firstStart.toLocalDate(), weeks);
+        int dates = rules.days().weeksFrom(firstStart.toLocalDate(), weeks);
         for (int week = 0; week < dates; week++) {
             ZonedDateTime start = firstStart.plusWeeks(week);
             if (!wanted.test(start.toLocalDate())) {
@@ -204,7 +201,6 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         return cancelFromWith(ChangeConsent.of(memberAsked), actor, bookingId, typedReason);
     }
 
-    @Internal
     public List<BookingView> cancelFromAndView(
             Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked) {
         return cancelFrom(
@@ -220,7 +216,6 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         return cancelFromWith(ChangeConsent.EXCUSED, actor, bookingId, typedReason);
     }
 
-    @Internal
     public List<Booking> cancelFromWith(
             ChangeConsent consent, Member actor, UUID bookingId, @Nullable String typedReason) {
         if (consent.excused()) {

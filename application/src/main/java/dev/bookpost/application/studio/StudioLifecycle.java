@@ -20,16 +20,15 @@ public final class StudioLifecycle {
     /** The waitlist comes last, because a promotion is a new booking that runs all the listeners again. */
     public static BookingLifecycle create(BookingNotifications notifications, Reminders reminders, Clock clock) {
         return new BookingLifecycle(
-                        List.of(
-                                new LateCancellations(),
-                                new PassCharges(),
-                                new WaitlistPriority(),
-                                new TeacherChangeEmails(),
-                                notifications,
-                                reminders,
-                                new StaffNotifications(notifications),
-                                new WaitlistPromotion(clock)),
-                        clock)
-                .withHourLocks();
+                List.of(
+                        new LateCancellations(),
+                        new PassCharges(),
+                        new WaitlistPriority(),
+                        new TeacherChangeEmails(),
+                        notifications,
+                        reminders,
+                        new StaffNotifications(notifications),
+                        new WaitlistPromotion(clock)),
+                clock);
     }
 }

@@ -12,7 +12,6 @@ import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Overlaps;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.util.ArrayList;
@@ -54,7 +53,6 @@ public record WaitlistPriority() implements BookingListener {
      *
      * @param passedOver the entries that have just been refused, because they must give way themselves
      */
-    @Internal
     public static boolean admit(
             BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy, Set<UUID> passedOver) {
         boolean isNext = tryClaimSeat(locks, WantedSeat.of(locks, request), () -> occupancy, passedOver);
@@ -87,25 +85,14 @@ public record WaitlistPriority() implements BookingListener {
     }
 
     /** Like {@link Seats#objectionTo}, but a seat that is reserved for the waitlist counts as taken. */
-    public static Optional<Code> objectionTo(BookingLocks locks, Seats.SeatRequest request) {
-        return locks.seats()
-                .objectionTo(request)
-                .or(() -> objectionIfReserved(
-                        locks, request, () -> locks.seats().occupancy(request.resourceId(), request.slot())));
-    }
-
-    /** Like {@link #objectionTo(BookingLocks, Seats.SeatRequest)}, with an occupancy that the caller has read. */
-    @Internal
     public static Optional<Code> objectionTo(BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy) {
-        return locks.seats()
-                .objectionTo(request, occupancy)
-                .or(() -> objectionIfReserved(locks, request, () -> occupancy));
+        return locks.seats().objectionTo(request, occupancy).or(() -> objectionIfReserved(locks, request, occupancy));
     }
 
     private static Optional<Code> objectionIfReserved(
-            BookingLocks locks, Seats.SeatRequest request, Supplier<Occupancy> occupancy) {
+            BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy) {
         WantedSeat seat = WantedSeat.of(locks, request);
-        return isReserved(locks, seat, overlapping(locks, seat), occupancy)
+        return isReserved(locks, seat, overlapping(locks, seat), () -> occupancy)
                 ? Optional.of(Code.SLOT_TAKEN)
                 : Optional.empty();
     }
@@ -132,21 +119,9 @@ public record WaitlistPriority() implements BookingListener {
     }
 
     private static List<Waiting> overlapping(BookingLocks locks, WantedSeat seat) {
-        List<WaitlistEntry> entries = waitlist(locks)
-                .competingWith(seat.resource(), seat.period(), () -> competitorIds(locks, seat.resource()));
+        List<WaitlistEntry> entries = waitlist(locks).competingWith(seat.resource(), seat.period());
         return Waiting.of(locks, entries).stream()
                 .filter(waiting -> waiting.period().overlaps(seat.period()))
-                .toList();
-    }
-
-    /** A substitute can connect any two resources that name a teacher or room. */
-    private static List<UUID> competitorIds(BookingLocks locks, Resource resource) {
-        if (!resource.requirements().isShared()) {
-            return List.of(resource.id());
-        }
-        return locks.tx().resources().all().stream()
-                .filter(other -> other.requirements().isShared())
-                .map(Resource::id)
                 .toList();
     }
 

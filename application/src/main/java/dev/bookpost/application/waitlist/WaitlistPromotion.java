@@ -19,7 +19,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.notice.Notice;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
@@ -49,7 +48,6 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                 .toList();
     }
 
-    @Internal
     @Override
     public List<WaitlistEntry> entriesToLock(BookingLocks locks, List<UUID> memberIds, Freed freed) {
         Set<UUID> locked = locks.resourceIds();

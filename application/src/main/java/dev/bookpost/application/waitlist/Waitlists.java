@@ -29,7 +29,6 @@ import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
@@ -153,7 +152,6 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         return accept(actor, bookingId, Projection.BOOKING);
     }
 
-    @Internal
     public BookingView acceptAndView(Member actor, UUID bookingId) {
         return accept(actor, bookingId, Projection.VIEW);
     }
@@ -207,7 +205,6 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     }
 
     /** Returns the {@link #obstacle} of each entry that has one, by the entry's id. */
-    @Internal
     public Map<UUID, Code> obstacles(List<WaitingMember> waiting) {
         if (waiting.isEmpty()) {
             return Map.of();

@@ -1,6 +1,5 @@
 package dev.bookpost.domain.booking;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -49,7 +48,6 @@ public record Booking(
     }
 
     /** Whether staff recorded after its end that it did not take place. Nothing else cancels a booking that has ended. */
-    @Internal
     public boolean wasCancelledAfterwards() {
         return state.cancelledBy() == BookingState.Actor.OPERATOR && !state.fixedAt().isBefore(slot.end());
     }

@@ -104,11 +104,6 @@ public final class BookingMails {
     }
 
     /** To the studio, which knows its members by name. */
-    public static NewMail toApprove(Booking booking, Resource resource, Member member, EmailAddress operators) {
-        return toApprove(booking, resource, member, operators, Locale.ENGLISH);
-    }
-
-    /** The same in the language of its recipient. */
     public static NewMail toApprove(
             Booking booking, Resource resource, Member member, EmailAddress operators, Locale locale) {
         Contents contents = new Contents(

@@ -57,12 +57,7 @@ public record CalendarEntry(
                 "ATTENDEE;PARTSTAT=ACCEPTED;RSVP=FALSE:" + mailto(member)));
     }
 
-    /** Writes a calendar to subscribe to. Its events have the same UIDs as those in emails. */
-    public static String feed(String name, List<CalendarEntry> entries) {
-        return feedLines(name, entries.stream()).collect(Collectors.joining());
-    }
-
-    /** Like {@link #feed}, but produces one line at a time, with its line break, for a calendar of any size. */
+    /** Writes a calendar to subscribe to, one line at a time with its line break. Its events have the same UIDs as those in emails. */
     public static Stream<String> feedLines(String name, Stream<CalendarEntry> entries) {
         return lines(
                 List.of("X-WR-CALNAME:" + escape(name), "REFRESH-INTERVAL;VALUE=DURATION:PT1H"),

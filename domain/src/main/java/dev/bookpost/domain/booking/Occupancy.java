@@ -1,6 +1,5 @@
 package dev.bookpost.domain.booking;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -89,23 +88,12 @@ public record Occupancy(Resource resource, List<Taken> taken, SharedSchedule sha
                 .findFirst();
     }
 
-    /**
-     * Like {@link #isBlocked(Slot, Instant)}, but called-off bookings count too.
-     *
-     * @deprecated Bookpost no longer uses this rule, because a called-off booking frees its teacher and room.
-     */
-    @Deprecated(since = "0.12")
-    public boolean isBlocked(Slot slot) {
-        return shared.blocks(resource, slot);
-    }
-
     /** Whether another resource has the teacher or room, for a booking that is not called off or for held seats. */
     public boolean isBlocked(Slot slot, Instant now) {
         return shared.blocks(resource, slot, now);
     }
 
     /** Whether there is a seat, and the teacher and room are available. */
-    @Internal
     public boolean isFree(Slot slot, Instant now) {
         return fits(slot) && !isBlocked(slot, now);
     }

@@ -3,8 +3,6 @@ package dev.bookpost.domain.booking;
 import static java.util.stream.Collectors.joining;
 
 import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.booking.internal.DayRange;
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +60,6 @@ public final class OpeningHours {
     }
 
     private final Map<DayOfWeek, List<Span>> spans = new EnumMap<>(DayOfWeek.class);
-    private final DayRange days;
 
     /**
      * @param typed such as {@code mon: 7-13, 2pm-10pm}; a day left out is closed, no days: always open
@@ -76,23 +73,6 @@ public final class OpeningHours {
     public OpeningHours(Map<String, String> typed, int sessionMinutes) {
         typed.forEach((day, hours) ->
                 spans.put(DayOfWeek.of(DAYS.indexOf(day) + 1), HoursParser.parse(hours, sessionMinutes)));
-        days = DayRange.UNLIMITED;
-    }
-
-    private OpeningHours(OpeningHours weekly, DayRange days) {
-        spans.putAll(weekly.spans);
-        this.days = days;
-    }
-
-    /** Returns the days on which sessions can start. {@link TimeRules} applies them: this class knows only the weekly pattern. */
-    @Internal
-    public DayRange days() {
-        return days;
-    }
-
-    @Internal
-    public OpeningHours withDays(DayRange other) {
-        return new OpeningHours(this, other);
     }
 
     /** In the one form that is stored and shown, such as {@code mon: 07:00-13:00, 14:00-22:00}. */

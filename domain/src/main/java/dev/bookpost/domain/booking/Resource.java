@@ -2,7 +2,6 @@ package dev.bookpost.domain.booking;
 
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Localized;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,14 +65,12 @@ public record Resource(
     }
 
     /** Leaves out the studio's closures too. */
-    @Internal
     public Resource withoutClosures() {
         Studio open = new Studio(studio.name(), studio.intro(), studio.address(), studio.phone(), studio.privacyUrl(),
                 studio.zone(), List.of(), studio.brand());
         return withStudio(open).with(ownRules.withOnlyClosures(List.of()));
     }
 
-    @Internal
     public Resource withStudio(Studio other) {
         return new Resource(
                 id, other, name, section, description, location, capacity, freeCancelHours, approval, holdTime,

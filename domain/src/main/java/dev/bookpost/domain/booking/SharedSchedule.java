@@ -1,17 +1,14 @@
 package dev.bookpost.domain.booking;
 
 import dev.bookpost.domain.booking.internal.TimeInUse;
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** When teachers and rooms are in use. It is a snapshot for one request and is not thread-safe. */
 @NullMarked
@@ -21,36 +18,21 @@ public final class SharedSchedule {
     private record ClassDay(UUID resourceId, LocalDate day) {}
 
     private final List<Resource> resources;
-    private final Function<UUID, Stream<TimeInUse>> booked;
+    private final Map<UUID, List<TimeInUse>> booked;
     private final List<Substitution> substitutions;
     private final Map<ClassDay, List<Slot>> classes = new HashMap<>();
     /** Takes the resources that name a teacher or room, and their booked times including breaks. */
-    public SharedSchedule(List<Resource> resources, Map<UUID, List<Slot>> booked, List<Substitution> substitutions) {
-        this(
-                resources,
-                substitutions,
-                id -> booked.getOrDefault(id, List.of()).stream().map(time -> new TimeInUse(time, null)));
-    }
-
-    private SharedSchedule(
-            List<Resource> resources, List<Substitution> substitutions, Function<UUID, Stream<TimeInUse>> booked) {
+    public SharedSchedule(
+            List<Resource> resources, Map<UUID, List<TimeInUse>> booked, List<Substitution> substitutions) {
         this.resources = resources;
         this.booked = booked;
         this.substitutions = substitutions;
     }
 
-    /** Like the constructor, with booked times that can be called off. */
-    @Internal
-    public static SharedSchedule of(
-            List<Resource> resources, Map<UUID, List<TimeInUse>> booked, List<Substitution> substitutions) {
-        return new SharedSchedule(resources, substitutions, id -> booked.getOrDefault(id, List.of()).stream());
-    }
-
     /** Returns the schedule as it would be with this studio's closures. */
-    @Internal
     public SharedSchedule withStudio(Studio studio) {
         return new SharedSchedule(
-                resources.stream().map(resource -> resource.withStudio(studio)).toList(), substitutions, booked);
+                resources.stream().map(resource -> resource.withStudio(studio)).toList(), booked, substitutions);
     }
     /** Returns the substitute at that moment, or else the regular teacher, or else an empty string. */
     public String teacherAt(Resource resource, Instant moment) {
@@ -64,16 +46,6 @@ public final class SharedSchedule {
     }
 
     /**
-     * Like {@link #blocks(Resource, Slot, Instant)}, but called-off bookings count too.
-     *
-     * @deprecated Bookpost no longer uses this rule, because a called-off booking frees its teacher and room.
-     */
-    @Deprecated(since = "0.12")
-    public boolean blocks(Resource resource, Slot slot) {
-        return collides(resource, slot, !resource.isClass(), null);
-    }
-
-    /**
      * Whether another resource has the teacher or room, for a booking that is not called off or for held seats. Two empty classes do not
      * block each other, because neither could ever be booked; the first booking decides.
      */
@@ -81,22 +53,12 @@ public final class SharedSchedule {
         return collides(resource, slot, !resource.isClass(), now);
     }
 
-    /**
-     * Like {@link #clashes(Resource, Slot, Instant)}, but called-off bookings count too.
-     *
-     * @deprecated Bookpost no longer uses this rule, because a called-off booking frees its teacher and room.
-     */
-    @Deprecated(since = "0.12")
-    public boolean clashes(Resource resource, Slot slot) {
-        return collides(resource, slot, true, null);
-    }
-
-    /** Like {@link #blocks(Resource, Slot, Instant)}, but also reports two empty classes that overlap. */
+    /** Like {@link #blocks}, but also reports two empty classes that overlap. */
     public boolean clashes(Resource resource, Slot slot, Instant now) {
         return collides(resource, slot, true, now);
     }
 
-    private boolean collides(Resource resource, Slot slot, boolean withEmptyClasses, @Nullable Instant now) {
+    private boolean collides(Resource resource, Slot slot, boolean withEmptyClasses, Instant now) {
         if (!resource.requirements().isShared()) {
             return false;
         }
@@ -108,11 +70,11 @@ public final class SharedSchedule {
             Stream<TimeInUse> scheduled = withEmptyClasses && other.isClass()
                     ? classesAround(other, needed).map(session -> new TimeInUse(session, null))
                     : Stream.empty();
-            if (Stream.concat(booked.apply(other.id()), scheduled)
+            if (Stream.concat(timesOf(other.id()), scheduled)
                     .filter(time -> needed.overlaps(time.during()))
                     .filter(time -> !time.held() || !isInUse(resource, needed))
                     .filter(time -> compete(resource, other, needed.intersection(time.during())))
-                    .anyMatch(time -> now == null || !time.isCalledOff(other, now))) {
+                    .anyMatch(time -> !time.isCalledOff(other, now))) {
                 return true;
             }
         }
@@ -121,7 +83,11 @@ public final class SharedSchedule {
 
     /** Held seats do not block a session that has bookings or held seats of its own, or else both would be blocked. */
     private boolean isInUse(Resource resource, Slot session) {
-        return booked.apply(resource.id()).anyMatch(time -> time.during().equals(session));
+        return timesOf(resource.id()).anyMatch(time -> time.during().equals(session));
+    }
+
+    private Stream<TimeInUse> timesOf(UUID resourceId) {
+        return booked.getOrDefault(resourceId, List.of()).stream();
     }
 
     private Stream<Slot> classesAround(Resource resource, Slot period) {

@@ -2,7 +2,6 @@ package dev.bookpost.domain.booking;
 
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.internal.DayRange;
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,12 +15,13 @@ import java.util.stream.Stream;
 /**
  * Which times of a resource can be asked for.
  *
+ * @param days on which sessions can start
  * @param lengths in minutes; none: any up to a month
  * @param everyMinutes between two starts, counted from each opening; 0: a booking can start at any time
  * @param breakMinutes after each booking
  */
 public record TimeRules(
-        ZoneId zone, OpeningHours hours, List<Closure> closures, List<Integer> lengths,
+        ZoneId zone, OpeningHours hours, DayRange days, List<Closure> closures, List<Integer> lengths,
         int everyMinutes, int breakMinutes, int noticeHours, int horizonDays) {
 
     public static final Duration LONGEST = Duration.ofDays(31);
@@ -74,21 +74,17 @@ public record TimeRules(
     }
 
     /** Whether a session with this start lies between the first and the last day. It may end after the last. */
-    @Internal
     public boolean isWithinDays(Instant start) {
-        return hours.days().includes(start, zone);
+        return days.includes(start, zone);
     }
 
     /** Whether the last day is over. */
-    @Internal
     public boolean hasEnded(Instant now) {
-        return hours.days().endsBefore(LocalDate.ofInstant(now, zone));
+        return days.endsBefore(LocalDate.ofInstant(now, zone));
     }
 
-    @Internal
-    public TimeRules withDays(DayRange days) {
-        return new TimeRules(
-                zone, hours.withDays(days), closures, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays);
+    public TimeRules withDays(DayRange other) {
+        return new TimeRules(zone, hours, other, closures, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays);
     }
 
     private boolean isOpen(Slot slot) {
@@ -146,9 +142,9 @@ public record TimeRules(
 
     /** The next days on which to look for free times: inside the booking window, and not covered by a closure. */
     public List<LocalDate> daysToSearch(Instant from, int count, Instant now) {
-        LocalDate first = hours.days().startingFrom(LocalDate.ofInstant(nearestBookable(from, now), zone));
+        LocalDate first = days.startingFrom(LocalDate.ofInstant(nearestBookable(from, now), zone));
         LocalDate last = LocalDate.ofInstant(latest(now), zone);
-        return Stream.iterate(first, day -> !day.isAfter(last) && hours.days().includes(day), day -> day.plusDays(1))
+        return Stream.iterate(first, day -> !day.isAfter(last) && days.includes(day), day -> day.plusDays(1))
                 .filter(day -> !isClosedThroughout(day.atStartOfDay(), day.plusDays(1).atStartOfDay()))
                 .limit(count)
                 .toList();
@@ -178,15 +174,15 @@ public record TimeRules(
     }
 
     public TimeRules withOnlyClosures(List<Closure> all) {
-        return new TimeRules(zone, hours, all, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays);
+        return new TimeRules(zone, hours, days, all, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays);
     }
 
     TimeRules withoutWindow() {
-        return new TimeRules(zone, hours, closures, lengths, everyMinutes, breakMinutes, 0, MAX_HORIZON_DAYS);
+        return new TimeRules(zone, hours, days, closures, lengths, everyMinutes, breakMinutes, 0, MAX_HORIZON_DAYS);
     }
 
     TimeRules withoutNotice() {
-        return new TimeRules(zone, hours, closures, lengths, everyMinutes, breakMinutes, 0, horizonDays);
+        return new TimeRules(zone, hours, days, closures, lengths, everyMinutes, breakMinutes, 0, horizonDays);
     }
 
     public Slot withBreak(Slot slot) {
@@ -213,7 +209,6 @@ public record TimeRules(
     }
 
     /** Returns when members can first book a time. */
-    @Internal
     public Instant opensAt(Slot slot) {
         return slot.start().minus(Duration.ofDays(horizonDays));
     }

@@ -28,17 +28,9 @@ public interface DirectoryRepository {
      */
     void updateAll(List<Member> members, Instant now);
 
-    /**
-     * Makes other imports, and nothing else, wait until the transaction ends.
-     *
-     * @return false if this store has no such lock
-     */
-    default boolean lockForImport() {
-        return false;
-    }
+    /** Makes other imports, and nothing else, wait until the transaction ends. */
+    void lockForImport();
 
-    /** Returns the members who follow this one by name, or the first ones for null. The default ignores the limit. */
-    default List<Member> after(@Nullable Member last, int limit) {
-        return last == null ? all() : List.of();
-    }
+    /** Returns the members who follow this one by name, or the first ones for null. */
+    List<Member> after(@Nullable Member last, int limit);
 }

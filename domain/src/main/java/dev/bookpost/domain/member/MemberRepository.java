@@ -4,7 +4,6 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 public interface MemberRepository {
 
@@ -26,7 +24,6 @@ public interface MemberRepository {
     void setPassword(Member member, String passwordHash);
 
     /** Ends the member's password and calendar feeds. A password leaves an {@linkplain Account#unusableHash unusable hash}. */
-    @Internal
     default void revokePassword(Member member) {
         setPassword(member, withPassword(List.of(member)).isEmpty() ? null : Account.unusableHash());
     }
@@ -34,10 +31,7 @@ public interface MemberRepository {
     Member get(UUID id);
 
     /** Reads existing members together. */
-    @Internal
-    default Map<UUID, Member> byId(Collection<UUID> ids) {
-        return ids.stream().distinct().collect(Collectors.toMap(id -> id, this::get));
-    }
+    Map<UUID, Member> byId(Collection<UUID> ids);
 
     /**
      * Until the transaction ends nobody else changes this member.
@@ -46,11 +40,8 @@ public interface MemberRepository {
      */
     Optional<Member> lock(UUID id);
 
-    /** Reads a member who has not been erased. It needs no lock, although the default takes one. */
-    @Internal
-    default Optional<Member> findUnlessErased(UUID id) {
-        return lock(id);
-    }
+    /** Reads a member who has not been erased. It takes no lock. */
+    Optional<Member> findUnlessErased(UUID id);
 
     /** Like {@link #lock}, but refuses with "not found" if the member has been erased. */
     default Member lockExisting(UUID id) {
@@ -63,19 +54,16 @@ public interface MemberRepository {
         private static final String UNUSABLE = "!unusable:";
 
         /** Returns the text that every unusable hash starts with. */
-        @Internal
         public static String unusablePrefix() {
             return UNUSABLE;
         }
 
         /** Returns a hash that no password matches. Unlike null, it still keeps staff from changing the address. */
-        @Internal
         public static String unusableHash() {
             return UNUSABLE + Token.randomText();
         }
 
         /** Whether the member can sign in without first choosing a password. */
-        @Internal
         public boolean hasUsablePassword() {
             return passwordHash != null && !passwordHash.startsWith(UNUSABLE);
         }
@@ -104,10 +92,7 @@ public interface MemberRepository {
     Token issue(Member member, Purpose purpose, String about, Instant now);
 
     /** Issues the token of an unsubscribe link. A failure to store it may be thrown by a later call in the transaction. */
-    @Internal
-    default Token issueUnsubscribe(Member member, Instant now) {
-        return issue(member, Purpose.UNSUBSCRIBE, null, now);
-    }
+    Token issueUnsubscribe(Member member, Instant now);
 
     /**
      * Where a member is signed in.
@@ -141,48 +126,27 @@ public interface MemberRepository {
     /** All but these, and those for unsubscribing, to which mails still refer. */
     void removeTokensExcept(Member member, String... kept);
 
-    /** Revokes the links that would change the member's address. The default also ends the member's sessions. */
-    default void revokeEmailChanges(Member member) {
-        removeTokensExcept(member);
-    }
+    /** Revokes the links that would change the member's address. */
+    void revokeEmailChanges(Member member);
 
     /** Lists the operators in a stable order. */
-    default List<Member> operators() {
-        return search(null, new Page.Request(null, Integer.MAX_VALUE - 1)).items().stream()
-                .filter(member -> member.role() == Role.OPERATOR)
-                .toList();
-    }
+    List<Member> operators();
 
     /** Locks several members in a fixed order. Erased ones are left out. */
-    default List<Member> lockAll(Collection<UUID> ids) {
-        return ids.stream().sorted().flatMap(id -> lock(id).stream()).toList();
-    }
+    List<Member> lockAll(Collection<UUID> ids);
 
     /** Returns the ids of those who have chosen a password. */
-    default Set<UUID> withPassword(Collection<Member> members) {
-        return members.stream()
-                .filter(member -> find(member.email()).map(Account::passwordHash).isPresent())
-                .map(Member::id)
-                .collect(Collectors.toSet());
-    }
+    Set<UUID> withPassword(Collection<Member> members);
 
     /** Issues a token that confirms the address to each of these new members, in the same order. */
-    default List<Token> issueFirstConfirmations(List<Member> members, Instant now) {
-        return members.stream().map(member -> issue(member, Purpose.CONFIRM, member.email().value(), now)).toList();
-    }
+    List<Token> issueFirstConfirmations(List<Member> members, Instant now);
 
-    /** Returns the page that a password link leads to afterwards, if it was issued with one and this store reads it. */
-    default Optional<String> returnPath(String token) {
-        return Optional.empty();
-    }
+    /** Returns the page that a password link leads to afterwards, if it was issued with one. */
+    Optional<String> returnPath(String token);
 
-    /** Returns the address that the member has asked to change to, if its link is valid and this store reads it. */
-    default Optional<EmailAddress> requestedAddress(Member member, Instant now) {
-        return Optional.empty();
-    }
+    /** Returns the address that the member has asked to change to, if its link is valid. */
+    Optional<EmailAddress> requestedAddress(Member member, Instant now);
 
-    /** Records whether anyone has chosen the member's language, if this store can. Returns whether that has changed. */
-    default boolean setLanguageChosen(Member member, boolean chosen) {
-        return false;
-    }
+    /** Records whether anyone has chosen the member's language. Returns whether that has changed. */
+    boolean setLanguageChosen(Member member, boolean chosen);
 }

@@ -50,10 +50,6 @@ public record Notice(
             String path,
             @Nullable Instant statusFixedAt) {
 
-        public Draft(String kind, UUID reference, Resource resource, List<Slot> slots, String path) {
-            this(kind, reference, resource, slots, path, null);
-        }
-
         public static Draft about(String kind, Booking booking, Resource resource) {
             return new Draft(
                     kind,

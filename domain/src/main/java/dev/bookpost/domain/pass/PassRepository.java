@@ -13,14 +13,10 @@ public interface PassRepository {
     /** Returns a member's passes in order of expiry, with balances derived from their bookings. */
     List<Pass> of(UUID memberId);
     /** Like {@link #add}, for many passes. */
-    default void addAll(List<Pass> passes) {
-        passes.forEach(this::add);
-    }
+    void addAll(List<Pass> passes);
 
     /** Returns the passes of several members. */
-    default List<Pass> ofAll(Collection<UUID> memberIds) {
-        return memberIds.stream().flatMap(id -> of(id).stream()).toList();
-    }
+    List<Pass> ofAll(Collection<UUID> memberIds);
 
     /** Returns false if the member has no such pass. */
     boolean revoke(UUID memberId, UUID id);

@@ -3,6 +3,7 @@ package dev.bookpost.domain.booking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.booking.Occupancy.Taken;
+import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.text.Localized;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +80,15 @@ class CapacityPropertyTest {
         Localized none = Localized.NONE;
         Studio studio = new Studio(none, none, none, "", null, ZoneOffset.UTC, List.of(), Studio.Brand.USUAL);
         TimeRules rules = new TimeRules(
-                ZoneOffset.UTC, new OpeningHours(Map.of()), List.of(), List.of(), 60, breakHours * 60, 0, 30);
+                ZoneOffset.UTC,
+                new OpeningHours(Map.of()),
+                DayRange.UNLIMITED,
+                List.of(),
+                List.of(),
+                60,
+                breakHours * 60,
+                0,
+                30);
         return new Resource(
                 new UUID(0, 0),
                 studio,

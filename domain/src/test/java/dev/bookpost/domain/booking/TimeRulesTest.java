@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.booking.internal.DayRange;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -93,7 +94,7 @@ class TimeRulesTest {
         Closure holiday =
                 new Closure(LocalDateTime.parse("2027-03-01T10:00"), LocalDateTime.parse("2027-03-02T00:00"), null);
         TimeRules rules = new TimeRules(
-                BERLIN, new OpeningHours(Map.of("mon", "07:00-13:00")), List.of(holiday), List.of(60), 60, 0, 0, 30);
+                BERLIN, new OpeningHours(Map.of("mon", "07:00-13:00")), DayRange.UNLIMITED, List.of(holiday), List.of(60), 60, 0, 0, 30);
         assertThat(rules.slotsOn(MONDAY, 60, BEFORE)).extracting(slot -> slot.start().toString())
                 .containsExactly("2027-03-01T06:00:00Z", "2027-03-01T07:00:00Z", "2027-03-01T08:00:00Z");
     }
@@ -108,11 +109,13 @@ class TimeRulesTest {
 
     /** Without lengths and a grid. */
     private static TimeRules anyTime(Map<String, String> hours) {
-        return new TimeRules(BERLIN, new OpeningHours(hours), List.of(), List.of(), 0, 0, 0, 30);
+        return new TimeRules(
+                BERLIN, new OpeningHours(hours), DayRange.UNLIMITED, List.of(), List.of(), 0, 0, 0, 30);
     }
 
     private static TimeRules rules(Map<String, String> hours, int noticeHours) {
-        return new TimeRules(BERLIN, new OpeningHours(hours), List.of(), List.of(60), 60, 0, noticeHours, 30);
+        return new TimeRules(
+                BERLIN, new OpeningHours(hours), DayRange.UNLIMITED, List.of(), List.of(60), 60, 0, noticeHours, 30);
     }
 
     private static Slot slot(String start, int hours) {

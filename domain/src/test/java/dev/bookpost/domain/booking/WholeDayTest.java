@@ -2,6 +2,7 @@ package dev.bookpost.domain.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.domain.booking.internal.DayRange;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -18,8 +19,8 @@ class WholeDayTest {
     @CsvSource({"2027-03-27, 1", "2027-03-28, 1", "2027-10-31, 1", "2027-03-27, 2", "2027-10-15, 31"})
     void a_length_of_whole_days_follows_the_clocks(LocalDate day, int days) {
         int minutes = days * 1440;
-        TimeRules rules =
-                new TimeRules(BERLIN, new OpeningHours(Map.of()), List.of(), List.of(minutes), 1440, 0, 0, 730);
+        TimeRules rules = new TimeRules(
+                BERLIN, new OpeningHours(Map.of()), DayRange.UNLIMITED, List.of(), List.of(minutes), 1440, 0, 0, 730);
         assertThat(rules.slotsOn(day, minutes, NOW)).containsExactly(Slot.ofDays(day, day.plusDays(days), BERLIN));
     }
 }

@@ -120,7 +120,7 @@ public final class BookingFacts {
     public Occupancy occupancy(Resource resource, Slot slot) {
         Occupancy occupancy =
                 tx.bookings().occupancyToBook(resource, resource.rules().withBreak(slot));
-        if (!occupancy.shared().equals(SharedSchedule.EMPTY)) { // another store may have no shared schedule
+        if (!occupancy.shared().equals(SharedSchedule.EMPTY)) { // The empty schedule knows no substitutes.
             teachers.put(
                     new Session(resource.id(), slot.start()), occupancy.shared().teacherAt(resource, slot.start()));
         }

@@ -50,7 +50,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
                 resource.archived(),
                 rules.zone(),
                 rules.hours().text(),
-                rules.hours().days(),
+                rules.days(),
                 rules.lengths(),
                 rules.everyMinutes());
     }

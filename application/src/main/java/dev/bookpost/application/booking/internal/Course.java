@@ -29,7 +29,7 @@ public record Course(Resource resource, List<Slot> sessions) {
 
     /** Returns the course that has a session at this start, if there is one. */
     public static Optional<Course> at(Resource resource, Instant start) {
-        DayRange days = resource.ownRules().hours().days();
+        DayRange days = resource.ownRules().days();
         LocalDate first = days.first();
         LocalDate last = days.last();
         if (first == null

@@ -1,5 +1,6 @@
 package dev.bookpost.application.booking.internal;
 
+import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.NullMarked;
  * @param locks include the booking's resource and member
  */
 @NullMarked
-public record CurrentDetailsEmail(LockedBookings locks, Predicate<Member> waitsForAddress, Instant now) {
+public record CurrentDetailsEmail(BookingLocks locks, Predicate<Member> waitsForAddress, Instant now) {
 
     /** Returns those of the emails that told a member something about a booking, newest first. Reminders do not count. */
     public static Stream<TrackedMail> updatesAmong(List<TrackedMail> emails) {
@@ -76,7 +77,12 @@ public record CurrentDetailsEmail(LockedBookings locks, Predicate<Member> waitsF
                 .filter(change -> booking.id().equals(change.bookingId()))
                 .toList();
         // Calendars accept a new place only with a new revision.
-        write(news.filter(Untold.News::hasNewDetails).isPresent() ? locks.revise(booking) : booking, member, missed);
+        write(
+                news.filter(Untold.News::hasNewDetails).isPresent()
+                        ? locks.seats().revise(locks.lock(booking))
+                        : booking,
+                member,
+                missed);
         news.ifPresent(untold::settle);
         CallRepository.follow(tx, member, booking.id(), untoldChanges);
     }

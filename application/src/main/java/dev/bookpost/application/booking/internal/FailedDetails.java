@@ -1,5 +1,6 @@
 package dev.bookpost.application.booking.internal;
 
+import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
  * @param locks include the member and the resources of those bookings
  */
 @NullMarked
-public record FailedDetails(LockedBookings locks, Predicate<Member> waitsForAddress, Instant now) {
+public record FailedDetails(BookingLocks locks, Predicate<Member> waitsForAddress, Instant now) {
 
     /** The dates of one new email: they shared the one that failed, and have the same status now. */
     private record Summary(UUID failedEmailId, BookingState.Status status) {}

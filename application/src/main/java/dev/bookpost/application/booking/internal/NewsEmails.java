@@ -1,5 +1,6 @@
 package dev.bookpost.application.booking.internal;
 
+import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.NullMarked;
  * would arrive last. The member stays on the call list instead.
  */
 @NullMarked
-public record NewsEmails(LockedBookings locks, Instant now) {
+public record NewsEmails(BookingLocks locks, Instant now) {
     /**
      * Returns an email in the group that keeps a member's notices about one resource in order. It expires when the last
      * of its times ends.
@@ -73,7 +74,7 @@ public record NewsEmails(LockedBookings locks, Instant now) {
     private NewMail compose(Member member, List<Untold.News> dates) {
         List<Booking> revised = dates.stream()
                 .filter(Untold.News::hasNewDetails)
-                .map(date -> locks.revise(date.booking()))
+                .map(date -> locks.seats().revise(locks.lock(date.booking())))
                 .toList();
         return compose(
                 member,

@@ -60,7 +60,7 @@ public record PassExtension(Transaction tx, Instant now) {
     }
 
     private Optional<LocalDate> firstSessionIfPostponed(LocalDate missed, TimeRules rules) {
-        DayRange days = rules.hours().days();
+        DayRange days = rules.days();
         LocalDate first = days.startingFrom(missed);
         if (first.equals(missed)) {
             return Optional.empty();

@@ -15,7 +15,7 @@ public record TypedDays(@Nullable String firstDay, @Nullable String lastDay) {
     public static final TypedDays NONE = new TypedDays(null, null);
 
     public static TypedDays of(Resource resource) {
-        DayRange days = resource.ownRules().hours().days();
+        DayRange days = resource.ownRules().days();
         return new TypedDays(Objects.toString(days.first(), null), Objects.toString(days.last(), null));
     }
 

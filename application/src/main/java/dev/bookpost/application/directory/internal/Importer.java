@@ -40,9 +40,7 @@ public record Importer(Transactions transactions, Clock clock) {
         Access.toRunDesk(actor);
         return transactions.call(tx -> {
             DirectoryRepository directory = tx.directory();
-            if (!directory.lockForImport()) { // a second import must see the first one's members
-                tx.resources().lockStudio();
-            }
+            directory.lockForImport(); // A second import must see the first one's members.
             ImportPlan plan = plan(tx, actor, file, choices);
             List<Member> created = plan.created();
             inBatches(created, batch -> refuseIfChanged(directory.addAll(batch) != batch.size()));

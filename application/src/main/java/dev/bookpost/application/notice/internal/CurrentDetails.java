@@ -150,8 +150,7 @@ public record CurrentDetails(Transactions transactions, Approvals approvals, Clo
                             locks.tx(), recipientOf(locks.facts(), booking, locks.member(booking.memberId())))) {
                         return false;
                     }
-                    new CurrentDetailsEmail(locks.forEmails(), approvals::waitsForAddress, clock.instant())
-                            .send(booking);
+                    new CurrentDetailsEmail(locks, approvals::waitsForAddress, clock.instant()).send(booking);
                     return true;
                 });
     }

@@ -143,7 +143,7 @@ public record Announcements(Transactions transactions, BookingLifecycle lifecycl
             BookingLocks locks = lifecycle.lockToBook(tx, resourceId, List.of(memberId));
             if (!locks.isErased(memberId)) {
                 List<News> own = untold(tx).find(new Filter(null, resourceId, memberId, clock.instant(), null));
-                new NewsEmails(locks.forEmails(), clock.instant()).send(locks.member(memberId), choose.apply(own));
+                new NewsEmails(locks, clock.instant()).send(locks.member(memberId), choose.apply(own));
             }
         });
     }

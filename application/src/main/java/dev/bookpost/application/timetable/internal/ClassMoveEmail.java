@@ -80,7 +80,7 @@ final class ClassMoveEmail {
     void send(BookingLocks locks, Resource resource, Member member, Instant now) {
         Transaction tx = locks.tx();
         Untold untold = new Untold(tx, now);
-        new NewsEmails(locks.forEmails(), now)
+        new NewsEmails(locks, now)
                 .send(
                         member,
                         withOldLength.stream()
@@ -90,7 +90,7 @@ final class ClassMoveEmail {
                 .flatMap(booking -> untold.about(booking).stream())
                 .toList();
         if (oldTimes.isEmpty()) {
-            new NewsEmails(locks.forEmails(), now).send(member, calledOff);
+            new NewsEmails(locks, now).send(member, calledOff);
             return;
         }
         calledOff.forEach(untold::settle);
@@ -126,7 +126,7 @@ final class ClassMoveEmail {
         sentences.addAll(new Remarks(facts, texts).teachersAndPlace(resource, slots));
         String detail = String.join(" ", sentences);
         if (!stayed.isEmpty()) {
-            detail += "\n\n" + describeStayed(new NewsEmails(locks.forEmails(), now), resource, times);
+            detail += "\n\n" + describeStayed(new NewsEmails(locks, now), resource, times);
         }
         Notice notice = BookingEmails.notice(resource, locale, slots, detail, "/bookings", now);
         SummaryNotice contents = new SummaryNotice(notice, facts.emailedEntries(bookings, resource, locale));

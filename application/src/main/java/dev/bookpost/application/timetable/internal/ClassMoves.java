@@ -141,7 +141,7 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
     public List<Successor> leftOutByDays(Member reader, Resource resource) {
         Access.toRead(reader);
         TimeRules rules = resource.ownRules();
-        if (!resource.isClass() || resource.archived() || rules.hours().days().equals(DayRange.UNLIMITED)) {
+        if (!resource.isClass() || resource.archived() || rules.days().equals(DayRange.UNLIMITED)) {
             return List.of();
         }
         List<WeeklyTime> times = weeklyTimes(resource);

@@ -20,7 +20,7 @@ public final class Workshop {
     /** Returns the start of the upcoming session, if there is exactly one. Closures are ignored. */
     public static Optional<Instant> onlySession(TimeRules rules, Instant now) {
         TimeRules open = rules.withOnlyClosures(List.of());
-        LocalDate first = rules.hours().days().startingFrom(LocalDate.ofInstant(now, rules.zone()));
+        LocalDate first = rules.days().startingFrom(LocalDate.ofInstant(now, rules.zone()));
         List<Instant> starts = first.datesUntil(first.plusWeeks(WEEKS_TO_SEARCH))
                 .flatMap(day -> open.scheduledOn(day).stream())
                 .map(Slot::start)

@@ -93,15 +93,12 @@ public final class RushRace {
                 ServiceProcess first = new ServiceProcess(classPath, databaseUrl, inbox);
                 ServiceProcess second = new ServiceProcess(secondClassPath, databaseUrl, inbox);
                 HikariDataSource pool = TestDatabase.pool(directUrl)) {
-            new RushRace(List.of(first, second), pool, Long.getLong("race.seed", 1))
-                    .race(secondClassPath.equals(classPath));
+            new RushRace(List.of(first, second), pool, Long.getLong("race.seed", 1)).race();
         }
     }
 
-    private void race(boolean isOneRelease) throws InterruptedException {
-        if (isOneRelease) {
-            db.execute(CHECK_CANCELLATIONS);
-        }
+    private void race() throws InterruptedException {
+        db.execute(CHECK_CANCELLATIONS);
         FeedCopy copy = new FeedCopy(processes.getFirst().as(owner));
         for (int round = 0; round < 6; round++) {
             openNextNight();
@@ -112,10 +109,8 @@ public final class RushRace {
             for (int step = 0; step < 10; step++) {
                 wave(i -> anyRequest());
             }
-            raceForOneKey(isOneRelease);
-            if (isOneRelease) { // 0.8 does not know allowOverlap
-                raceInEightTabs();
-            }
+            raceForOneKey();
+            raceInEightTabs();
             raceAgainstWaitlist(round % 2 == 0);
             cancelAgainstMove();
             cancelAgainstNextHour();
@@ -191,10 +186,9 @@ public final class RushRace {
     }
 
     /**
-     * Sends four bodies with one key to both processes. Their classes, hours and members differ, so only the key's lock orders them in this
-     * release. They share a room, so that a 0.8 process, which does not lock the key, takes turns through its wide lock.
+     * Sends four bodies with one key to both processes. Their classes, hours and members differ, so only the key's lock orders them.
      */
-    private void raceForOneKey(boolean isOneRelease) throws InterruptedException {
+    private void raceForOneKey() throws InterruptedException {
         List<String> bodies = IntStream.range(0, WAVE / 2)
                 .mapToObj(i -> "{%s, 'memberId': '%s', 'note': 'keyed'}"
                         .formatted(wish(addCourse(0, "'room': 'B'"), i), addMember()))
@@ -206,11 +200,9 @@ public final class RushRace {
                 .extracting(Answer::problem)
                 .hasSize(WAVE - 2)
                 .containsOnly("idempotency-conflict");
-        if (isOneRelease) {
-            assertThat(column("select last_value from keyed_inserts"))
-                    .as("inserts of keyed bookings")
-                    .isEqualTo(column("select count(*) from booking where note = 'keyed'"));
-        }
+        assertThat(column("select last_value from keyed_inserts"))
+                .as("inserts of keyed bookings")
+                .isEqualTo(column("select count(*) from booking where note = 'keyed'"));
     }
 
     /** The two classes share no teacher or room, so only the member's own lock orders her requests. */

@@ -18,7 +18,6 @@ import dev.bookpost.application.booking.BookingNotifications;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Wish;
 import dev.bookpost.application.booking.Reminders;
-import dev.bookpost.application.booking.Resources;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -191,22 +190,6 @@ class BookingLifecycleTest {
         assertThat(reminders(member.email())).isEmpty();
         assertThat(reminders(optingOut.email())).isEmpty();
         assertThat(STUDIO.column("select booking_id from reminder_refresh")).isEmpty();
-    }
-
-    @Test
-    void code_that_schedules_no_job_has_every_reminder_rewritten_by_its_edit() {
-        UUID hall = STUDIO.resource("'capacity': 100");
-        for (int i = 0; i < 25; i++) {
-            member.book(hall, 58, 59).expect(201);
-        }
-        Resources resources = new Resources(STUDIO.transactions, bookings.reminders(), STUDIO.useCases.clock());
-        Member operator = STUDIO.operator.member();
-
-        resources.changeStudio(operator, form -> with(form, "address", "Direct Street 3"));
-        assertThat(reminders(member.email())).hasSize(25).allMatch(payload -> payload.contains("Direct Street 3"));
-
-        resources.change(operator, hall, form -> with(form, "names", "Renamed hall"));
-        assertThat(reminders(member.email())).hasSize(25).allMatch(payload -> payload.contains("Renamed hall"));
     }
 
     @SuppressWarnings("unchecked") // The copy has the class of the form.

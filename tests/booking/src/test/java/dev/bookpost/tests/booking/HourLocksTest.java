@@ -3,11 +3,7 @@ package dev.bookpost.tests.booking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.application.booking.Approvals;
-import dev.bookpost.application.booking.BookingLifecycle;
-import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.Reminders;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Slot;
@@ -16,10 +12,8 @@ import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -82,7 +76,7 @@ class HourLocksTest extends LockFixture {
     }
 
     @Test
-    void a_resource_that_an_earlier_release_shares_during_a_wide_change_waits_for_it() {
+    void a_resource_that_becomes_shared_during_a_wide_change_waits_for_it() {
         String booking = book(ann, yoga, 40);
         UUID plain = STUDIO.resource("'capacity': 1");
         Second second = during(() -> moveForLong(booking), () -> {
@@ -96,12 +90,7 @@ class HourLocksTest extends LockFixture {
     }
 
     @Test
-    void adding_a_shared_resource_waits_for_the_row_locks_of_an_earlier_release() {
-        assertWaitsForYoga(() -> STUDIO.resource(teacher), () -> {});
-    }
-
-    @Test
-    void sharing_a_resource_waits_for_the_row_locks_of_an_earlier_release() {
+    void sharing_a_resource_takes_the_wide_lock() {
         UUID plain = STUDIO.resource("'capacity': 1");
         assertWaitsForYoga(() -> edit(plain, teacher), () -> {});
     }
@@ -121,17 +110,6 @@ class HourLocksTest extends LockFixture {
     void a_booking_that_expires_a_hold_takes_the_wide_lock() {
         makeOverdue(book(ann, yoga, 40));
         assertWide(() -> book(ann, yoga, 40));
-    }
-
-    @Test
-    void a_lifecycle_with_another_listener_takes_the_wide_lock() {
-        Clock clock = new MovableClock();
-        Reminders reminders = new Reminders(clock);
-        BookingLifecycle lifecycle = new BookingLifecycle(List.of(new BookingListener() {}), clock);
-        Approvals approvals = new Approvals(STUDIO.transactions, reminders, null, false, clock, lifecycle);
-        Bookings.Wish wish = new Bookings.Wish(
-                yoga, ann.member().id(), new Slot(TestStudio.at(40), TestStudio.at(41)), "", null, true);
-        assertWide(() -> new Bookings(STUDIO.transactions, approvals, reminders, clock).book(ann.member(), wish));
     }
 
     @Test

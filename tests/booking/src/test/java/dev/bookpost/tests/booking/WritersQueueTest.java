@@ -39,7 +39,13 @@ class WritersQueueTest extends StudioFixture {
 
     @Test
     void an_approval_is_a_writer() {
-        Approvals approvals = new Approvals(fullAfter(0), reminders, null, false, clock);
+        Approvals approvals = new Approvals(
+                fullAfter(0),
+                reminders,
+                null,
+                false,
+                clock,
+                STUDIO.useCases.approvals().lifecycle());
         assertThatThrownBy(() -> approvals.approve(owner, booking, null)).hasMessage("unavailable");
     }
 

@@ -196,7 +196,7 @@ class ImportLimitsTest extends StudioFixture {
 
     private static List<String> balancesByName(TestStudio studio) {
         Member owner = studio.operator.member();
-        return studio.useCases.exports().members(owner).stream()
+        return studio.transactions.call(tx -> tx.directory().all()).stream()
                 .flatMap(member -> studio.useCases.passes().of(owner, member.id()).stream()
                         .filter(pass -> !pass.revoked())
                         .map(pass -> "%s %d %s %s %d"
