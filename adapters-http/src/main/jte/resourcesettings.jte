@@ -1,3 +1,4 @@
+@import dev.bookpost.application.booking.ResourceForm
 @import dev.bookpost.domain.text.Texts
 @import dev.bookpost.http.pages.SettingsPages.Settings
 @import java.util.List
@@ -7,7 +8,7 @@
 !{var resource = settings.resources().getFirst();}
 !{var isNew = resource.id() == null;}
 !{var title = isNew ? page.text("settings.new") : page.text(resource.name());}
-@template.settings(settings = settings, version = SettingsPages.version(resource), title = title, closures = page.text("settings.closures"), head = @`
+@template.settings(settings = settings, version = ResourceForm.of(resource).hashCode(), title = title, closures = page.text("settings.closures"), head = @`
   <a class="back" href="${page.base()}/studio/resources">@template.icon(name = "left")${page.text("nav.resources")}</a>
   <div class="line"><h1>${title}</h1>@if(!isNew)<a class="end" href="${page.base()}/resources/${resource.id().toString()}">${page.text("settings.member")}</a>@endif</div>
   @if(!isNew)

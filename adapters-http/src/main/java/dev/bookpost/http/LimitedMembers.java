@@ -14,10 +14,6 @@ import java.time.Instant;
 /** What strangers could abuse, as often as it is allowed. The API and the pages both come here. */
 public record LimitedMembers(Members members, Accounts accounts, Limits limits) {
 
-    public Member signUp(Context ctx, String email, String password, Profile profile) {
-        return signUp(ctx, email, password, profile, null);
-    }
-
     /** @param welcomeAt when the email that asks to confirm the address is due, or null for at once */
     public Member signUp(Context ctx, String email, String password, Profile profile, Instant welcomeAt) {
         limits.count(ctx, Limit.SIGN_UPS);
@@ -31,15 +27,11 @@ public record LimitedMembers(Members members, Accounts accounts, Limits limits) 
     /** Limits attempts, so that a confirmation link cannot be used to guess the current password. */
     public void confirm(Context ctx, String token, String session, String newPassword, String currentPassword) {
         if (currentPassword == null) {
-            members.confirm(token, session, newPassword);
+            members.confirm(token, session, newPassword, null);
         } else {
             Member member = members.read(Token.Purpose.CONFIRM, token).member();
             withPassword(ctx, member, () -> members.confirm(token, session, newPassword, currentPassword));
         }
-    }
-
-    public void forgotPassword(Context ctx, String email) {
-        forgotPassword(ctx, email, null);
     }
 
     /** @param returnPath the page to continue on after the reset, or null */

@@ -6,8 +6,11 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.bookpost.application.booking.BookingOptions;
 import dev.bookpost.application.booking.Bookings.Wish;
+import dev.bookpost.application.booking.MoveOptions;
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.Attendance;
@@ -89,9 +92,9 @@ public record BookingApi(UseCases useCases, Limits limits) {
             call.answerWith(call.request().find(Request.id(ctx)));
         });
         routes.post("/api/bookings/{id}/approve", ctx ->
-                call(ctx).runAndAnswer(actor -> useCases.approvals().approveAndView(actor, Request.id(ctx), seen(ctx))));
+                call(ctx).runAndAnswer(actor -> useCases.approvals().approve(actor, Request.id(ctx), seen(ctx))));
         routes.post("/api/bookings/{id}/reject", ctx -> call(ctx).runAndAnswer(actor ->
-                useCases.approvals().rejectAndView(actor, Request.id(ctx), seen(ctx), reason(ctx))));
+                useCases.approvals().reject(actor, Request.id(ctx), seen(ctx), reason(ctx))));
         routes.post("/api/bookings/{id}/cancel", this::cancel);
         routes.post("/api/bookings/{id}/reschedule", this::reschedule);
         routes.get("/api/bookings/{id}/mails", ctx -> {
@@ -115,11 +118,10 @@ public record BookingApi(UseCases useCases, Limits limits) {
         UUID passId = Faults.readOne("passId", body.passId(), null, "fault.unreadable", UUID::fromString);
         BookingWindow window = window(body.override());
         BookingCall call = caller.asMemberIf(body.memberAsked(), body.memberId(), window);
+        BookingOptions options = new BookingOptions(window, false, requireNonNullElse(body.allowOverlap(), true), passId);
         call.answerCreated(call.withinLimits(
                 limits, () -> call.request().isRepeat(wish.requestKey()),
-                () -> useCases.bookings().bookAndView(
-                        call.request().callerId(), call.actor(), wish, window, requireNonNullElse(body.allowOverlap(), true),
-                        passId)));
+                () -> useCases.bookings().book(call.request().callerId(), call.actor(), wish, options)));
     }
 
     private void list(Context ctx) {
@@ -130,7 +132,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
                 request.query("to", Typed::instant));
         BookingCall call = call(ctx);
         new ListFilters(ctx).reportOtherMember(call.actor());
-        ctx.json(useCases.bookings().listViews(call.actor(), filter, request.page()).map(BookingJson::of));
+        ctx.json(useCases.bookings().list(call.actor(), filter, request.page()).map(BookingJson::of));
     }
 
     private static Integer seen(Context ctx) {
@@ -149,7 +151,8 @@ public record BookingApi(UseCases useCases, Limits limits) {
         BookingCall call = call(ctx);
         UUID id = Request.id(ctx);
         Explanation body = explanation(ctx);
-        call.runAndAnswer(actor -> useCases.bookings().cancelAndView(actor, id, body.reason(), seen(ctx), body.memberAsked()));
+        ChangeConsent consent = ChangeConsent.of(body.memberAsked());
+        call.runAndAnswer(actor -> useCases.bookings().cancel(actor, id, body.reason(), seen(ctx), consent));
     }
 
     private void reschedule(Context ctx) {
@@ -160,10 +163,11 @@ public record BookingApi(UseCases useCases, Limits limits) {
         UUID id = Request.id(ctx);
         BookingWindow window = window(body.override());
         BookingCall call = caller.asBookingMemberIf(body.memberAsked(), window);
+        MoveOptions options =
+                new MoveOptions(window, seen(ctx), requireNonNullElse(body.allowOverlap(), true), ChangeConsent.of(false));
         call.answerWith(call.withinLimits(
                 limits, () -> call.request().find(id).booking().slot().equals(slot),
-                () -> useCases.bookings().rescheduleAndView(
-                        call.actor(), id, slot, window, seen(ctx), requireNonNullElse(body.allowOverlap(), true))));
+                () -> useCases.bookings().reschedule(call.actor(), id, slot, options)));
     }
 
     static BookingWindow window(boolean override) {

@@ -1,11 +1,11 @@
 package dev.bookpost.http.api;
 
-import dev.bookpost.application.booking.internal.BookingResult;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.internal.BookingRequest;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.Created;
 import dev.bookpost.http.Limits;
 import dev.bookpost.http.api.BookingApi.BookingJson;
 import io.javalin.http.Context;
@@ -61,11 +61,9 @@ record BookingCall(Context ctx, UseCases useCases, BookingRequest request) {
         ctx.header("ETag", BookingRevisions.etag(view.booking().revision())).json(BookingJson.of(view));
     }
 
-    void answerCreated(BookingResult result) {
-        ctx.status(201).header("Location", "bookings/" + result.view().booking().id());
-        if (result.isReplay()) {
-            ctx.header("Idempotency-Replayed", "true");
-        }
-        answerWith(result.view());
+    void answerCreated(Created<BookingView> result) {
+        ctx.status(201)
+                .header("Location", "bookings/" + result.value().booking().id());
+        answerWith(new Request(ctx).markIfReplay(result));
     }
 }

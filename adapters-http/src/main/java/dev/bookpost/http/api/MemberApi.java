@@ -56,7 +56,7 @@ public record MemberApi(UseCases useCases, LimitedMembers limited) {
             ctx.status(204);
         });
         routes.post("/api/members/forgot", ctx -> {
-            limited.forgotPassword(ctx, requireNonNullElse(new Request(ctx).body(SignIn.class).email(), ""));
+            limited.forgotPassword(ctx, requireNonNullElse(new Request(ctx).body(SignIn.class).email(), ""), null);
             ctx.status(202);
         });
         routes.post("/api/members/reset", ctx -> {
@@ -104,7 +104,7 @@ public record MemberApi(UseCases useCases, LimitedMembers limited) {
         new Faults().unless(byStaff || !confirmed, "emailConfirmed", "fault.confirmed.sign-up").refuse();
         Member member = byStaff
                 ? addByStaff(request, email, profile, confirmed)
-                : limited.signUp(ctx, email, requireNonNullElse(body.password(), ""), profile);
+                : limited.signUp(ctx, email, requireNonNullElse(body.password(), ""), profile, null);
         ctx.status(201).json(MemberJson.of(member, null));
     }
 
@@ -121,7 +121,7 @@ public record MemberApi(UseCases useCases, LimitedMembers limited) {
         }
         MemberDirectory directory = useCases.directory();
         if (email.isBlank()) {
-            return request.markIfReplay(directory.addOrReplay(actor, email, profile, request.key()));
+            return request.markIfReplay(directory.add(actor, email, profile, request.key()));
         }
         Member invited = useCases.members().invite(actor, email, profile);
         request.countInvitation(limited.limits(), email);

@@ -34,7 +34,7 @@ record PassApi(UseCases useCases) {
         routes.post(
                 "/api/bookings/{id}/waive",
                 ctx -> BookingCall.of(ctx, useCases)
-                        .runAndAnswer(actor -> useCases.attendance().waiveAndView(actor, Request.id(ctx))));
+                        .runAndAnswer(actor -> useCases.attendance().waive(actor, Request.id(ctx))));
     }
 
     private void list(Context ctx) {
@@ -46,14 +46,14 @@ record PassApi(UseCases useCases) {
     private void issue(Context ctx) {
         Request request = new Request(ctx);
         Created<Pass> pass = useCases.passes()
-                .issueOrReplay(caller(ctx), Request.id(ctx), request.body(Passes.NewPass.class), request.key());
+                .issue(caller(ctx), Request.id(ctx), request.body(Passes.NewPass.class), request.key());
         ctx.status(201).json(request.markIfReplay(pass));
     }
 
     private void edit(Context ctx) {
         Member actor = caller(ctx);
         ObjectNode given = new Request(ctx).body(ObjectNode.class);
-        ctx.json(useCases.passes().editWithResources(actor, Request.id(ctx), passId(ctx), present -> {
+        ctx.json(useCases.passes().edit(actor, Request.id(ctx), passId(ctx), present -> {
             ObjectNode merged = Json.MAPPER.valueToTree(present);
             merged.retain("visits", "validFrom", "validUntil", "resourceIds").setAll(given);
             return Json.read(merged.toString().getBytes(UTF_8), Passes.NewPass.class);
@@ -67,7 +67,7 @@ record PassApi(UseCases useCases) {
     private void mark(Context ctx) {
         BookingCall call = BookingCall.of(ctx, useCases);
         Mark body = new Request(ctx).body(Mark.class);
-        call.runAndAnswer(actor -> useCases.attendance().markAndView(actor, Request.id(ctx), body.attendance()));
+        call.runAndAnswer(actor -> useCases.attendance().mark(actor, Request.id(ctx), body.attendance()));
     }
 
     private Member caller(Context ctx) {

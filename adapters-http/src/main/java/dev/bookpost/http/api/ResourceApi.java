@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.bookpost.application.booking.ResourceForm;
 import dev.bookpost.application.booking.StudioForm;
 import dev.bookpost.application.booking.internal.SlotSearch;
-import dev.bookpost.application.booking.internal.TypedDays;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page;
@@ -30,11 +29,9 @@ import java.util.UUID;
 
 /** The studio, and what can be booked there. */
 public record ResourceApi(UseCases useCases) {
-    private static final List<String> DAYS = List.of("firstDay", "lastDay");
-
 
     /** @param name in the language of the reader */
-    record ResourceJson(UUID id, String name, @JsonUnwrapped ResourceForm form, @JsonUnwrapped TypedDays days) {}
+    record ResourceJson(UUID id, String name, @JsonUnwrapped ResourceForm form) {}
 
     record SlotJson(@JsonUnwrapped Slot slot, int free) {}
 
@@ -50,12 +47,11 @@ public record ResourceApi(UseCases useCases) {
         routes.post("/api/resources", ctx -> {
             Member operator = new Request(ctx).member(useCases);
             ObjectNode body = new Request(ctx).body(ObjectNode.class);
-            ResourceForm form = merge(ctx, Map.of(), body.deepCopy().remove(DAYS), ResourceForm.class);
-            TypedDays days = mergeDays(ctx, TypedDays.NONE, body);
+            ResourceForm form = merge(ctx, Map.of(), body, ResourceForm.class);
             String key = Optional.ofNullable(ctx.header("Idempotency-Key"))
                     .filter(given -> !given.isEmpty())
                     .orElseGet(() -> UUID.randomUUID().toString());
-            Resource added = new Request(ctx).markIfReplay(useCases.resources().addOrReplay(operator, key, form, days));
+            Resource added = new Request(ctx).markIfReplay(useCases.resources().add(operator, key, form));
             ctx.status(201).header("Location", "resources/" + added.id()).json(json(ctx, added));
         });
         routes.get("/api/resources/{id}", ctx -> ctx.json(json(ctx, useCases.resources().get(Request.id(ctx)))));
@@ -83,13 +79,7 @@ public record ResourceApi(UseCases useCases) {
     private Resource change(Context ctx, ObjectNode given) {
         Request request = new Request(ctx);
         return useCases.resources().change(
-                request.member(useCases), Request.id(ctx),
-                present -> merge(ctx, ResourceForm.of(present), given.deepCopy().remove(DAYS), ResourceForm.class),
-                present -> mergeDays(ctx, TypedDays.of(present), given));
-    }
-
-    private static TypedDays mergeDays(Context ctx, TypedDays present, ObjectNode given) {
-        return merge(ctx, present, given.deepCopy().retain(DAYS), TypedDays.class);
+                request.member(useCases), Request.id(ctx), present -> merge(ctx, present, given, ResourceForm.class));
     }
 
     private void slots(Context ctx) {
@@ -121,7 +111,7 @@ public record ResourceApi(UseCases useCases) {
 
     private static ResourceJson json(Context ctx, Resource resource) {
         String name = resource.name().in(new Request(ctx).locale());
-        return new ResourceJson(resource.id(), name, ResourceForm.of(resource), TypedDays.of(resource));
+        return new ResourceJson(resource.id(), name, ResourceForm.of(resource));
     }
 
     /** Fields that are given replace the present ones; null gives a field its default back. */

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.bookpost.application.booking.Seats;
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.series.SeriesConflicts;
 import dev.bookpost.application.series.WeeklySeries;
-import dev.bookpost.application.series.internal.SeriesResult;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.http.Limits;
@@ -63,13 +63,10 @@ record SeriesApi(UseCases useCases, Limits limits) {
         var first = new Seats.SeatRequest(
                 call.actor(), memberId, body.resourceId(), new Slot(body.start(), body.end()), window);
         try {
-            SeriesResult result = call.withinLimits(
-                    limits,
-                    () -> false,
-                    () -> useCases.series().bookAndView(first, body.weeks(), body.skipConflicts()));
+            WeeklySeries.BookedSeries series = call.withinLimits(
+                    limits, () -> false, () -> useCases.series().book(first, body.weeks(), body.skipConflicts()));
             List<BookingJson> booked =
-                    result.views().stream().map(BookingJson::of).toList();
-            WeeklySeries.BookedSeries series = result.series();
+                    series.dates().stream().map(BookingJson::of).toList();
             ctx.status(201).json(new SeriesJson(series.id(), booked, json(series.skipped())));
         } catch (SeriesConflicts refused) {
             Problem problem = new Request(ctx)
@@ -83,8 +80,8 @@ record SeriesApi(UseCases useCases, Limits limits) {
     private void cancel(Context ctx) {
         BookingCall call = BookingCall.of(ctx, useCases);
         BookingApi.Explanation body = BookingApi.explanation(ctx);
-        List<BookingView> cancelled =
-                useCases.series().cancelFromAndView(call.actor(), Request.id(ctx), body.reason(), body.memberAsked());
+        List<BookingView> cancelled = useCases.series()
+                .cancelFrom(call.actor(), Request.id(ctx), body.reason(), ChangeConsent.of(body.memberAsked()));
         ctx.json(Map.of("items", cancelled.stream().map(BookingJson::of).toList()));
     }
 

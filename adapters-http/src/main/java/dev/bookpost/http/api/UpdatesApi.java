@@ -66,7 +66,7 @@ record UpdatesApi(UseCases useCases, String publicUrl) {
         Member owner = caller(ctx);
         NewFeed body = new Request(ctx).body(NewFeed.class);
         var issued = useCases.feeds()
-                .createForSession(
+                .create(
                         new Request(ctx).token(),
                         owner,
                         requireNonNullElse(body.scope(), "MEMBER"),

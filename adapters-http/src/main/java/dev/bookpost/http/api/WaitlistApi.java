@@ -59,7 +59,7 @@ record WaitlistApi(UseCases useCases, Limits limits) {
     private void accept(Context ctx) {
         BookingCall.of(ctx, useCases)
                 .asBookingMemberIf(isAskedByMember(ctx), BookingWindow.ENFORCED)
-                .runAndAnswer(actor -> useCases.waitlists().acceptAndView(actor, Request.id(ctx)));
+                .runAndAnswer(actor -> useCases.waitlists().accept(actor, Request.id(ctx)));
     }
 
     /** Released clients may send any body when they accept an offer, so none is refused. */

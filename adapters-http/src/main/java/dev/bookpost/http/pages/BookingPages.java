@@ -317,9 +317,9 @@ public record BookingPages(Pages pages) {
         ChangeConsent consent = new ConsentFields(form).read();
         String reason = ctx.formParam("reason");
         if (ctx.formParam("following") != null) {
-            pages.useCases().series().cancelFromWith(consent, actor, id, reason);
+            pages.useCases().series().cancelFrom(actor, id, reason, consent);
         } else {
-            pages.useCases().bookings().cancelWith(consent, actor, id, reason);
+            pages.useCases().bookings().cancel(actor, id, reason, null, consent);
         }
     }
 

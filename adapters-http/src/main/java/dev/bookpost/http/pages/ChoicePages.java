@@ -1,6 +1,7 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.Bookings.Wish;
+import dev.bookpost.application.booking.MoveOptions;
 import dev.bookpost.application.studio.internal.BookingSummaries;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
@@ -182,8 +183,9 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
             }
             Supplier<Booking> change = () -> choice.moving() == null
                     ? pages.useCases().bookings().book(member, choice.wish())
-                    : pages.useCases().bookings().rescheduleWith(
-                            new ConsentFields(choice.form()).read(), member, choice.moving().booking().id(), choice.wish().slot());
+                    : pages.useCases().bookings().reschedule(
+                            member, choice.moving().booking().id(), choice.wish().slot(),
+                            MoveOptions.of(new ConsentFields(choice.form()).read())).booking();
             boolean usesMailbox = unconfirmed && !pages.useCases().request(member).isRepeat(choice.wish().requestKey());
             pages.go(ctx, usesMailbox ? limits.countMail(ctx, mailbox(member), change) : change.get());
         } catch (Refusal refusal) {

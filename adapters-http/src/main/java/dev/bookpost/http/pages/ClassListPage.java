@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.attendance.AttendanceRegister;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.application.waitlist.Waitlists;
@@ -157,11 +158,12 @@ record ClassListPage(Pages pages) {
     static Booking recordAttendance(Pages pages, Form form, UUID id) {
         AttendanceRegister register = pages.useCases().attendance();
         Member actor = pages.member(form.page());
-        return switch (form.typed("mark")) {
+        BookingView marked = switch (form.typed("mark")) {
             case "PRESENT", "NO_SHOW" -> register.mark(actor, id, Attendance.valueOf(form.typed("mark")));
             case "clear" -> register.mark(actor, id, null);
             case "waive" -> register.waive(actor, id);
             default -> throw new Refusal(Code.INVALID_REQUEST);
         };
+        return marked.booking();
     }
 }

@@ -1,5 +1,6 @@
 package dev.bookpost.http.pages;
 
+import dev.bookpost.application.booking.BookingOptions;
 import dev.bookpost.application.booking.Bookings.Wish;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Access;
@@ -113,10 +114,11 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
     }
 
     private Booking book(Member member, UUID resourceId, Slot slot) {
-        Wish request = wish(member, resourceId, slot);
-        return includesSingleVisit()
-                ? useCases.bookings().bookWithSingleVisit(operator, request)
-                : useCases.bookings().book(operator, request, BookingWindow.OVERRIDDEN);
+        BookingOptions options = new BookingOptions(BookingWindow.OVERRIDDEN, includesSingleVisit(), true, null);
+        return useCases.bookings()
+                .book(operator.id(), operator, wish(member, resourceId, slot), options)
+                .value()
+                .booking();
     }
 
     private boolean includesSingleVisit() {
@@ -170,7 +172,9 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
 
     private Member member() {
         if (form.has("walkIn") && !form.has("email")) {
-            return useCases.directory().add(operator, "", form.profile(), form.key());
+            return useCases.directory()
+                    .add(operator, "", form.profile(), form.key())
+                    .value();
         }
         return chosen().orElseGet(this::findOrInvite);
     }

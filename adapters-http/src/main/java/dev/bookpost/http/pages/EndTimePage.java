@@ -1,6 +1,8 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.MoveOptions;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Booking;
@@ -47,7 +49,10 @@ public record EndTimePage(Pages pages) {
                     && bookings.atSameTime(operator, booking, slot).isPresent()) {
                 throw new Refusal(Refusal.Code.WRONG_STATE, Map.of("again", "book.held.member"), List.of());
             }
-            pages.go(ctx, bookings.reschedule(operator, booking.id(), slot));
+            pages.go(
+                    ctx,
+                    bookings.reschedule(operator, booking.id(), slot, MoveOptions.of(ChangeConsent.of(false)))
+                            .booking());
         } catch (Refusal refusal) {
             pages.render(ctx, "endtime.jte", new View(view.page(), view.form().refused(ctx, refusal), view.visit()));
         }

@@ -86,7 +86,7 @@ record FeedPages(Pages pages) {
             feeds.revoke(owner, form.id("revoke"));
             pages.go(ctx, path + "?done=revoked");
         } else {
-            var issued = feeds.createForSession(pages.session(ctx), owner, form.typed("scope"), form.typed("teacher"));
+            var issued = feeds.create(pages.session(ctx), owner, form.typed("scope"), form.typed("teacher"));
             show(ctx, issued.url(pages.settings().publicUrl()));
         }
     }

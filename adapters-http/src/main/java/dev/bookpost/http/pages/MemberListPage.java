@@ -46,7 +46,10 @@ record MemberListPage(Pages pages) {
         Member actor = pages.member(form.page());
         Member member = form.has("invite") && form.has("email")
                 ? pages.useCases().members().invite(actor, form.typed("email"), form.profile())
-                : pages.useCases().directory().add(actor, form.typed("email"), form.profile(), form.key());
+                : pages.useCases()
+                        .directory()
+                        .add(actor, form.typed("email"), form.profile(), form.key())
+                        .value();
         return "/studio/members/" + member.id() + "?done=saved";
     }
 }

@@ -145,8 +145,7 @@ record MemberPage(Pages pages) {
             case "invite" -> useCases.directory().invite(actor, id);
             case "issue" -> useCases.passes().issue(actor, id, pass(form, List.of()), form.key());
             case "edit" ->
-                useCases.passes()
-                        .editWithResources(actor, id, form.id("pass"), present -> pass(form, present.resourceIds()));
+                useCases.passes().edit(actor, id, form.id("pass"), present -> pass(form, present.resourceIds()));
             case "revoke" -> useCases.passes().revoke(actor, id, form.id("pass"));
             case "leave" -> useCases.waitlists().leave(actor, form.id("entry"));
             case "erase" -> {

@@ -3,10 +3,7 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.ResourceForm;
-import dev.bookpost.application.booking.StudioForm.ClosureForm;
-import dev.bookpost.application.booking.internal.TypedDays;
 import dev.bookpost.domain.booking.OpeningHours;
-import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.http.Json;
 import java.text.Normalizer;
 import java.time.Duration;
@@ -37,7 +34,7 @@ record ResourceFields(Form form) {
     private static final int NOT_A_NUMBER = -1;
 
     /** An empty field gets its default. The form adds a closure to the saved ones, or removes one. */
-    ResourceForm read(List<ClosureForm> savedClosures) {
+    ResourceForm read(ResourceForm saved) {
         Map<String, @Nullable Object> values = new HashMap<>();
         TRANSLATED.forEach(field -> values.put(field, form.translations(field)));
         CHOICES.forEach(field -> values.put(field, form.has(field) ? form.typed(field) : null));
@@ -48,18 +45,15 @@ record ResourceFields(Form form) {
         values.put("requiresPass", form.typed("requiresPass").equals("true"));
         values.put("hours", form.parts("hours", OpeningHours.DAYS));
         values.put("lengths", lengths());
-        values.put("closures", new ClosureFields(form).applyTo(savedClosures));
+        values.put("closures", new ClosureFields(form).applyTo(saved.closures()));
+        values.put("firstDay", day("firstDay", saved.firstDay()));
+        values.put("lastDay", day("lastDay", saved.lastDay()));
         return Json.MAPPER
                 .convertValue(values, ResourceForm.class)
                 .withUsableHours(form.page().studio(), form.page().now());
     }
 
-    /** A post without these fields keeps the present days, and an empty field removes one. */
-    TypedDays days(Resource present) {
-        TypedDays saved = TypedDays.of(present);
-        return new TypedDays(day("firstDay", saved.firstDay()), day("lastDay", saved.lastDay()));
-    }
-
+    /** A post without this field keeps the saved day, and an empty field removes it. */
     private @Nullable String day(String field, @Nullable String saved) {
         String typed = form.typedOr(field, requireNonNullElse(saved, "")).strip();
         return typed.isEmpty() ? null : typed;

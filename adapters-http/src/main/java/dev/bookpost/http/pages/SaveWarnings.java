@@ -3,7 +3,6 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.booking.ResourceForm;
 import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.StudioForm;
-import dev.bookpost.application.booking.internal.TypedDays;
 import dev.bookpost.application.timetable.internal.EditWarnings;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.Resource;
@@ -24,8 +23,8 @@ record SaveWarnings(Form form) {
     }
 
     /** A resource that is being added has no id. */
-    void check(Resource present, ResourceForm edited, TypedDays days) {
-        Resource after = resources().preview(present, edited, days);
+    void check(Resource present, ResourceForm edited) {
+        Resource after = resources().preview(present, edited);
         List<String> warnings = new ArrayList<>(
                 present.id() == null
                         ? EditWarnings.ofLocation(present, after)

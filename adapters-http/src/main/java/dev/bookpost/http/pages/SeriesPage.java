@@ -119,8 +119,9 @@ record SeriesPage(Pages pages, Limits limits) {
             Booking date = pages.useCases()
                     .series()
                     .book(first, form.count("weeks"), form.has("skip"))
-                    .bookings()
-                    .getFirst();
+                    .dates()
+                    .getFirst()
+                    .booking();
 
             pages.go(ctx, (memberId.equals(actor.id()) ? "/bookings" : "/studio/members/" + memberId) + done(date));
         } catch (SeriesConflicts refused) {

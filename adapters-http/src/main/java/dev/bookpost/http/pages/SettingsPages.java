@@ -10,7 +10,6 @@ import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.Resources.Closed;
 import dev.bookpost.application.booking.StudioForm;
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
-import dev.bookpost.application.booking.internal.TypedDays;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.domain.Faults;
@@ -178,14 +177,12 @@ public record SettingsPages(Pages pages) {
         Access.toChange(operator);
         Resource before = isNew(ctx) ? example(form.page().studio()) : resources().get(ResourcePages.id(ctx));
         ResourceFields fields = new ResourceFields(form);
-        Function<Resource, ResourceForm> edit = present -> {
-            refuseUnlessSeen(form, version(present));
-            return fields.read(ResourceForm.of(present).closures());
-        };
-        new SaveWarnings(form).check(before, isNew(ctx) ? fields.read(List.of()) : edit.apply(before), fields.days(before));
+        UnaryOperator<ResourceForm> edit = isNew(ctx) ? fields::read : present -> fields.read(seen(form, present));
+        ResourceForm edited = edit.apply(ResourceForm.of(before));
+        new SaveWarnings(form).check(before, edited);
         Resource saved = isNew(ctx)
-                ? resources().add(operator, form.key(), fields.read(List.of()), fields.days(before))
-                : resources().change(operator, ResourcePages.id(ctx), edit, fields::days);
+                ? resources().addOrReplace(operator, form.key(), edited)
+                : resources().change(operator, ResourcePages.id(ctx), edit);
         TimeRules rules = saved.ownRules();
         return afterSaving(form, PATH + "/" + saved.id(), saved.id(), rules.closures(), rules.zone());
     }
@@ -206,18 +203,9 @@ public record SettingsPages(Pages pages) {
     }
 
     /** Who sends an old page must not undo unseen what others have saved. */
-    private static void refuseUnlessSeen(Form form, int version) {
-        new Faults().unless(form.typed("seen").equals("" + version), "seen", "fault.seen").refuse();
-    }
-
-    private static StudioForm seen(Form form, StudioForm present) {
-        refuseUnlessSeen(form, present.hashCode());
+    private static <T> T seen(Form form, T present) {
+        new Faults().unless(form.typed("seen").equals("" + present.hashCode()), "seen", "fault.seen").refuse();
         return present;
-    }
-
-    /** Changes with every saved edit. Without days, it is the value that pages of release 0.10 send. */
-    static int version(Resource resource) {
-        return ResourceForm.of(resource).hashCode() + TypedDays.of(resource).hashCode();
     }
 
     private Resources resources() {
@@ -241,7 +229,6 @@ public record SettingsPages(Pages pages) {
     static Form showing(Page page, Resource resource) {
         ResourceForm present = ResourceForm.of(resource);
         Form form = Form.showing(page, present);
-        form.fields().putAll(Form.showing(page, TypedDays.of(resource)).fields());
         form.fields().put("holdTime", List.of(hours(resource.holdTime())));
         form.fields().put("reminderLead", List.of(hours(resource.reminderLead())));
         if (present.hours() == null) { // always open; empty fields would close it

@@ -2,6 +2,7 @@ package dev.bookpost.http.pages;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.booking.ResourceForm;
 import dev.bookpost.application.booking.StudioForm;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
@@ -137,9 +138,10 @@ public record SetupPages(Pages pages) {
         Form complete = resourceDefaults(form.page());
         complete.fields().putAll(form.fields());
         complete.fields().put("names." + language(form), List.of(form.typed("name")));
+        ResourceForm example = ResourceForm.of(SettingsPages.example(form.page().studio()));
         pages.useCases()
                 .resources()
-                .add(pages.member(form.page()), form.key(), new ResourceFields(complete).read(List.of()));
+                .addOrReplace(pages.member(form.page()), form.key(), new ResourceFields(complete).read(example));
         pages.go(ctx, Step.EMAIL.path);
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.application.directory.internal.ImportLine;
 import dev.bookpost.domain.Refusal;
-import dev.bookpost.http.csv.MemberCsv;
+import dev.bookpost.http.csv.internal.ColumnMeaning;
 import dev.bookpost.http.csv.internal.CsvTable;
 import dev.bookpost.http.csv.internal.MemberReader;
 import java.io.ByteArrayOutputStream;
@@ -23,8 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How headings and cells are read, without a database. */
 class CsvReadingTest {
     private static List<String> read(byte[] file) {
-        return new MemberCsv(file)
-                .sheet().rows().stream()
+        return new MemberReader(new CsvTable(file).withoutInferredColumns())
+                .read(null).lines().stream()
+                        .filter(row -> row.kind() != ImportLine.LineType.HEADING)
                         .map(row -> Stream.of(
                                         row.name(),
                                         row.email() == null ? "" : row.email().value(),
@@ -172,9 +173,13 @@ class CsvReadingTest {
 
     @Test
     void a_list_that_is_read_without_balances_infers_no_pass_columns() {
-        MemberCsv list = new MemberCsv("Name,Punches remaining,Activation Date\nAnn,5,03/04/2027".getBytes(UTF_8));
+        CsvTable table = new CsvTable("Name,Punches remaining,Activation Date\nAnn,5,03/04/2027".getBytes(UTF_8))
+                .withoutInferredColumns();
 
-        assertThat(list.ignoredHeadings()).containsExactly("Punches remaining", "Activation Date");
+        assertThat(table.columns())
+                .filteredOn(column -> column.guess() == ColumnMeaning.IGNORED)
+                .extracting(CsvTable.Column::heading)
+                .containsExactly("Punches remaining", "Activation Date");
     }
 
     @ParameterizedTest

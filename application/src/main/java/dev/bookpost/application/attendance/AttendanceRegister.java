@@ -5,7 +5,6 @@ import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.NoShows;
-import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -24,16 +23,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record AttendanceRegister(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
     /** Sets the attendance of a confirmed booking. Null clears it. */
-    public Booking mark(Member actor, UUID id, @Nullable Attendance attendance) {
-        return mark(actor, id, attendance, Projection.BOOKING);
-    }
-
-    public BookingView markAndView(Member actor, UUID id, @Nullable Attendance attendance) {
-        return mark(actor, id, attendance, Projection.VIEW);
-    }
-
-    private <R> R mark(Member actor, UUID id, @Nullable Attendance attendance, Projection<R> result) {
-        return change(actor, id, result, (locks, booking) -> {
+    public BookingView mark(Member actor, UUID id, @Nullable Attendance attendance) {
+        return change(actor, id, (locks, booking) -> {
             if (!booking.takesAttendance(clock.instant())) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.attendance");
             }
@@ -44,16 +35,8 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
         });
     }
     /** Excuses a no-show or late cancellation. This is final, because the returned visit can be used right away. */
-    public Booking waive(Member actor, UUID id) {
-        return waive(actor, id, Projection.BOOKING);
-    }
-
-    public BookingView waiveAndView(Member actor, UUID id) {
-        return waive(actor, id, Projection.VIEW);
-    }
-
-    private <R> R waive(Member actor, UUID id, Projection<R> result) {
-        return change(actor, id, result, (locks, booking) -> {
+    public BookingView waive(Member actor, UUID id) {
+        return change(actor, id, (locks, booking) -> {
             if (!booking.details().canBeWaived() && !booking.details().waived()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.waive");
             }
@@ -61,13 +44,12 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
         });
     }
 
-    private <R> R change(
-            Member actor, UUID id, Projection<R> result, BiFunction<BookingLocks, Booking, Booking> change) {
+    private BookingView change(Member actor, UUID id, BiFunction<BookingLocks, Booking, Booking> change) {
         Access.toRunDesk(actor);
         return lifecycle.changeInPlace(
                 transactions,
                 tx -> Bookings.visible(tx, actor, id),
                 (tx, found) -> Freed.NOTHING,
-                (locks, booking) -> result.of(locks::view, change.apply(locks, booking)));
+                (locks, booking) -> locks.view(change.apply(locks, booking)));
     }
 }

@@ -3,7 +3,6 @@ package dev.bookpost.application.booking;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.FailedDetails;
 import dev.bookpost.application.booking.internal.HeldSessions;
-import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -144,38 +143,26 @@ public record Approvals(
     }
 
     /** @param seen the revision that the operator has looked at, for members can move a request; null: any */
-    public Booking approve(Member operator, UUID id, Integer seen) {
-        return decide(operator, id, seen, BookingState.confirmed(clock.instant()), Projection.BOOKING);
-    }
-
-    public BookingView approveAndView(Member operator, UUID id, Integer seen) {
-        return decide(operator, id, seen, BookingState.confirmed(clock.instant()), Projection.VIEW);
+    public BookingView approve(Member operator, UUID id, Integer seen) {
+        return decide(operator, id, seen, BookingState.confirmed(clock.instant()));
     }
 
     /**
      * @param seen as in {@link #approve}
      * @param reason null: the operator gives none
      */
-    public Booking reject(Member operator, UUID id, Integer seen, String reason) {
-        return decide(operator, id, seen, rejection(reason), Projection.BOOKING);
+    public BookingView reject(Member operator, UUID id, Integer seen, String reason) {
+        return decide(operator, id, seen, BookingState.failed(Failure.REJECTED, Bookings.cleanReason(reason), clock.instant()));
     }
 
-    public BookingView rejectAndView(Member operator, UUID id, Integer seen, String reason) {
-        return decide(operator, id, seen, rejection(reason), Projection.VIEW);
-    }
-
-    private BookingState rejection(String reason) {
-        return BookingState.failed(Failure.REJECTED, Bookings.cleanReason(reason), clock.instant());
-    }
-
-    private <R> R decide(Member operator, UUID id, Integer seen, BookingState wanted, Projection<R> result) {
+    private BookingView decide(Member operator, UUID id, Integer seen, BookingState wanted) {
         Access.toRunDesk(operator);
         Function<Transaction, Booking> find = tx -> tx.bookings().find(id).orElseThrow(Refusal::notFound);
         BiFunction<Transaction, Booking, Freed> frees =
                 (tx, found) -> wanted.isLive() ? Freed.NOTHING : Freed.seriesOf(tx, found, clock.instant());
         return lifecycle.changeInPlace(transactions, find, frees, (locks, booking) -> {
             if (booking.state().status() == wanted.status()) {
-                return result.of(locks::view, booking);
+                return locks.view(booking);
             }
             if (booking.isOverdue(clock.instant()) || booking.state().failure() == Failure.HOLD_EXPIRED) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.request.expired");
@@ -189,7 +176,7 @@ public record Approvals(
             if (wanted.isLive() && locks.resource(booking.resourceId()).isCalledOff(booking.slot())) {
                 throw new Refusal(Code.OUTSIDE_HOURS);
             }
-            return result.of(locks::view, lifecycle.decide(locks, booking, wanted));
+            return locks.view(lifecycle.decide(locks, booking, wanted));
         });
     }
 

@@ -1,12 +1,12 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Cancellation;
 import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.booking.internal.HeldSessions;
 import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.application.booking.internal.PassExtension;
-import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -39,13 +39,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record BookingChanges(Transactions transactions, Approvals approvals, Clock clock) {
 
-    <R> R cancel(
-            Member actor,
-            UUID id,
-            @Nullable String reason,
-            @Nullable Integer seen,
-            ChangeConsent consent,
-            Projection<R> result) {
+    BookingView cancel(Member actor, UUID id, @Nullable String reason, @Nullable Integer seen, ChangeConsent consent) {
         authorize(actor, consent);
         String cleanReason = Bookings.cleanReason(reason);
         Function<Transaction, Booking> find = tx -> Bookings.visible(tx, actor, id);
@@ -54,14 +48,14 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
                     Access.refuseIfRevoked(locks.tx(), actor);
                     checkRevision(booking, seen);
                     if (booking.state().status() == Status.CANCELLED) {
-                        return result.of(locks::view, booking);
+                        return locks.view(booking);
                     }
                     refuseUnlessAhead(actor, booking);
                     Cancellation cancellation =
                             Cancellation.by(locks.facts(), actor, booking, consent, cleanReason, clock.instant());
                     cancellation.checkCost(List.of(booking), locks.resource(booking.resourceId()));
                     Booking prepared = cancellation.prepare(booking, locks.resource(booking.resourceId()));
-                    return result.of(locks::view, lifecycle().changeStatus(locks, prepared, cancellation.state()));
+                    return locks.view(lifecycle().changeStatus(locks, prepared, cancellation.state()));
                 });
     }
 
@@ -82,30 +76,18 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
         });
     }
 
-    /**
-     * What a move chooses besides its time.
-     *
-     * @param seen the revision that the booking must still have, or null for any
-     */
-    record MoveOptions(BookingWindow window, @Nullable Integer seen, boolean allowOverlap, ChangeConsent consent) {
-
-        MoveOptions(BookingWindow window, @Nullable Integer seen, boolean allowOverlap) {
-            this(window, seen, allowOverlap, ChangeConsent.of(false));
-        }
-    }
-
-    <R> R reschedule(Member actor, UUID id, Slot slot, MoveOptions options, Projection<R> result) {
+    BookingView reschedule(Member actor, UUID id, Slot slot, MoveOptions options) {
         authorize(actor, options.consent());
         BookingWindow window = options.window();
         TimeChecks.checkOverride(actor, window);
-        BiFunction<BookingLocks, Booking, R> move = (locks, booking) -> {
+        BiFunction<BookingLocks, Booking, BookingView> move = (locks, booking) -> {
             Transaction tx = locks.tx();
             Access.refuseIfRevoked(tx, actor);
             Resource resource = TimeChecks.asOffered(locks.resource(booking.resourceId()), actor, window);
             checkRevision(booking, options.seen());
             refuseUnlessAhead(actor, booking);
             if (booking.slot().equals(slot)) {
-                return result.of(locks::view, booking);
+                return locks.view(booking);
             }
             if (booking.details().offered()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.offer.move");
@@ -137,7 +119,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
                     booking.movedTo(unit, slot, approvals.stateOfMoved(tx, booking, resource, slot, member, actor));
             BookingEvent event =
                     new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved, options.consent()));
-            return result.of(locks::view, lifecycle().apply(locks, event));
+            return locks.view(lifecycle().apply(locks, event));
         };
         NarrowChanges changes = new NarrowChanges(transactions, lifecycle());
         return checks().takeTime(slot, () -> changes.move(tx -> Bookings.visible(tx, actor, id), slot, move));

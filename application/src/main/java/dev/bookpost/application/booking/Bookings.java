@@ -2,11 +2,9 @@ package dev.bookpost.application.booking;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.booking.internal.BookingResult;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.booking.internal.OwnOverlaps;
-import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page;
@@ -16,12 +14,12 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.studio.internal.Created;
 import dev.bookpost.domain.text.Typed;
 import java.time.Clock;
 import java.time.Instant;
@@ -44,29 +42,14 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
      */
     public record Wish(UUID resourceId, UUID memberId, Slot slot, String note, String requestKey, boolean confirm) {}
 
+    /** Books a time with the default options. */
     public Booking book(Member actor, Wish wish) {
-        return book(actor, wish, BookingWindow.ENFORCED);
+        return book(actor.id(), actor, wish, BookingOptions.DEFAULT).value().booking();
     }
 
-    /** Books a time. Operators can override the notice period and horizon. */
-    public Booking book(Member actor, Wish wish, BookingWindow window) {
-        return bookAndView(actor.id(), actor, wish, window, true, null).view().booking();
-    }
-
-    /**
-     * @param callerId the account that sent the request and owns its key; staff can act as another member
-     * @param allowOverlap whether the member may have another booking at that time
-     * @param passId the pass to charge; null: the first that can pay
-     */
-    public BookingResult bookAndView(
-            UUID callerId, Member actor, Wish wish, BookingWindow window, boolean allowOverlap, UUID passId) {
-        return newBookings().book(callerId, actor, wish, new NewBookings.Options(window, false, allowOverlap, passId));
-    }
-
-    /** Books at the front desk. If the member lacks a pass for it, a single visit is issued with the booking. */
-    public Booking bookWithSingleVisit(Member actor, Wish wish) {
-        NewBookings.Options options = new NewBookings.Options(BookingWindow.OVERRIDDEN, true, true, null);
-        return newBookings().book(actor.id(), actor, wish, options).view().booking();
+    /** @param callerId the account that sent the request and owns its key; staff can act as another member */
+    public Created<BookingView> book(UUID callerId, Member actor, Wish wish, BookingOptions options) {
+        return new NewBookings(transactions, approvals, clock).book(callerId, actor, wish, options);
     }
 
     /** Finds an overlapping booking of the same member, on any resource, that this request did not make itself. */
@@ -91,32 +74,12 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
                 .findFirst());
     }
 
-    /** @param reason null: nobody gives one */
-    public Booking cancel(Member actor, UUID id, String reason) {
-        return cancel(actor, id, reason, null);
-    }
-
-    /** @param seen the revision that the booking must still have, or null for any */
-    public Booking cancel(Member actor, UUID id, String reason, Integer seen) {
-        return changes().cancel(actor, id, reason, seen, ChangeConsent.of(false), Projection.BOOKING);
-    }
-
-    /** Cancels because the member asked for it, for example by phone, so the cancellation deadline applies. */
-    public Booking cancelForMember(Member actor, UUID id, String reason, Integer seen) {
-        return changes().cancel(actor, id, reason, seen, ChangeConsent.of(true), Projection.BOOKING);
-    }
-
-    public BookingView cancelAndView(Member actor, UUID id, String reason, Integer seen, boolean memberAsked) {
-        return changes().cancel(actor, id, reason, seen, ChangeConsent.of(memberAsked), Projection.VIEW);
-    }
-
-    /** Cancels because the member asked for it, and excuses the cancellation if it is late. */
-    public Booking cancelForMemberExcused(Member actor, UUID id, String reason) {
-        return cancelWith(ChangeConsent.EXCUSED, actor, id, reason);
-    }
-
-    public Booking cancelWith(ChangeConsent consent, Member actor, UUID id, String reason) {
-        return changes().cancel(actor, id, reason, null, consent, Projection.BOOKING);
+    /**
+     * @param reason null: nobody gives one
+     * @param seen the revision that the booking must still have, or null for any
+     */
+    public BookingView cancel(Member actor, UUID id, String reason, Integer seen, ChangeConsent consent) {
+        return changes().cancel(actor, id, reason, seen, consent);
     }
 
     /**
@@ -129,28 +92,9 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         return changes().cancelAll(operator, resourceId, span, reason);
     }
 
-    public Booking reschedule(Member actor, UUID id, Slot slot) {
-        return reschedule(actor, id, slot, BookingWindow.ENFORCED, null);
-    }
-
-    /**
-     * Moves a booking. Operators can also change the end of one that is running.
-     *
-     * @param seen the revision that the booking must still have, or null for any
-     */
-    public Booking reschedule(Member actor, UUID id, Slot slot, BookingWindow window, Integer seen) {
-        return changes().reschedule(actor, id, slot, new BookingChanges.MoveOptions(window, seen, true), Projection.BOOKING);
-    }
-
-    /** If staff move it at the member's request, her deadline applies. The other rules remain those for staff. */
-    public Booking rescheduleWith(ChangeConsent consent, Member actor, UUID id, Slot slot) {
-        BookingChanges.MoveOptions options = new BookingChanges.MoveOptions(BookingWindow.ENFORCED, null, true, consent);
-        return changes().reschedule(actor, id, slot, options, Projection.BOOKING);
-    }
-
-    public BookingView rescheduleAndView(
-            Member actor, UUID id, Slot slot, BookingWindow window, Integer seen, boolean allowOverlap) {
-        return changes().reschedule(actor, id, slot, new BookingChanges.MoveOptions(window, seen, allowOverlap), Projection.VIEW);
+    /** Moves a booking. Operators can also change the end of one that is running. */
+    public BookingView reschedule(Member actor, UUID id, Slot slot, MoveOptions options) {
+        return changes().reschedule(actor, id, slot, options);
     }
 
     /** Adds someone who came to a session that has ended. If she lacks a pass, a single visit can be issued with the booking. */
@@ -163,30 +107,18 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         return new RegisterCorrections(transactions, approvals.lifecycle()).recordNotHeld(actor, resourceId, session, reason);
     }
 
-    private NewBookings newBookings() {
-        return new NewBookings(transactions, approvals, clock);
-    }
-
     private BookingChanges changes() {
         return new BookingChanges(transactions, approvals, clock);
     }
 
     /** Members see their own bookings only. */
-    public Page<Booking> list(Member reader, Filter filter, Page.Request request) {
-        return transactions.call(tx -> listVisible(tx, reader, filter, request));
-    }
-
-    public Page<BookingView> listViews(Member reader, Filter filter, Page.Request request) {
-        return transactions.call(tx -> {
-            Page<Booking> page = listVisible(tx, reader, filter, request);
-            return new Page<>(BookingView.read(tx, page.items(), clock.instant()), page.next());
-        });
-    }
-
-    private static Page<Booking> listVisible(Transaction tx, Member reader, Filter filter, Page.Request request) {
+    public Page<BookingView> list(Member reader, Filter filter, Page.Request request) {
         UUID memberId = reader.role() == Role.MEMBER ? reader.id() : filter.memberId();
         Filter visible = new Filter(filter.status(), filter.resourceId(), memberId, filter.from(), filter.to());
-        return tx.bookings().list(visible, request);
+        return transactions.call(tx -> {
+            Page<Booking> page = tx.bookings().list(visible, request);
+            return new Page<>(BookingView.read(tx, page.items(), clock.instant()), page.next());
+        });
     }
 
     public record Visit(Booking booking, Resource resource, Member member) {}
@@ -196,10 +128,6 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
             Booking booking = visible(tx, reader, id);
             return new Visit(booking, tx.resources().get(booking.resourceId()), tx.members().get(booking.memberId()));
         });
-    }
-
-    public List<Visit> visits(Member member) {
-        return visits(member, new Filter(null, null, member.id(), null, null));
     }
 
     /** Returns the member's live bookings that have not ended, without reading their history. */

@@ -1,7 +1,7 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.Bookings.Wish;
-import dev.bookpost.application.booking.internal.BookingResult;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.OwnOverlaps;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.application.member.Access;
@@ -11,11 +11,11 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState;
-import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.studio.internal.Created;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -30,19 +30,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record NewBookings(Transactions transactions, Approvals approvals, Clock clock) {
 
-    /**
-     * What a request chooses besides its wish.
-     *
-     * @param singleVisit whether a member who lacks a pass gets one for this booking
-     * @param passId the pass to charge, or null for the first that can pay
-     */
-    record Options(
-            BookingWindow window,
-            boolean singleVisit,
-            boolean allowOverlap,
-            @Nullable UUID passId) {}
-
-    BookingResult book(UUID callerId, Member actor, Wish wish, Options options) {
+    Created<BookingView> book(UUID callerId, Member actor, Wish wish, BookingOptions options) {
         TimeChecks.checkOverride(actor, options.window());
         Access.toBook(actor, wish.memberId());
         String note = Bookings.cleanNote(wish.note());
@@ -58,7 +46,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                                         .isPresent());
     }
 
-    private BookingResult book(Member actor, Wish wish, Options options, UUID id, String note) {
+    private Created<BookingView> book(Member actor, Wish wish, BookingOptions options, UUID id, String note) {
         return withLocks(wish, id, locks -> {
             Transaction tx = locks.tx();
             Access.refuseIfRevoked(tx, actor);
@@ -68,7 +56,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                     wish.requestKey() == null ? Optional.empty() : tx.bookings().find(id);
             if (earlier.isPresent()) {
                 return earlier.filter(same -> same.request() == request)
-                        .map(same -> new BookingResult(locks.view(same), true))
+                        .map(same -> new Created<>(locks.view(same), true))
                         .orElseThrow(() -> new Refusal(Code.IDEMPOTENCY_CONFLICT));
             }
             Member member = locks.member(wish.memberId());
@@ -93,7 +81,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                 issueVisitIfNeeded(lifecycle(), tx, member, resource, wish.slot());
             }
             Booking added = lifecycle().apply(locks, new BookingEvent.Created(booking, wish.confirm()));
-            return new BookingResult(locks.view(added), false);
+            return new Created<>(locks.view(added), false);
         });
     }
 
@@ -120,7 +108,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
         locks.notes().choosePass(bookingId, passId);
     }
 
-    private BookingResult withLocks(Wish wish, UUID id, Function<BookingLocks, BookingResult> work) {
+    private Created<BookingView> withLocks(Wish wish, UUID id, Function<BookingLocks, Created<BookingView>> work) {
         NarrowChanges changes = new NarrowChanges(transactions, lifecycle());
         return checks().takeTime(
                         wish.slot(),

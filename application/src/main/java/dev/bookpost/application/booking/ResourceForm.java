@@ -4,7 +4,6 @@ import static dev.bookpost.domain.text.Localized.NONE;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
-import dev.bookpost.application.booking.internal.TypedDays;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.domain.booking.Requirements;
@@ -12,9 +11,12 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.text.Localized;
+import dev.bookpost.domain.text.Typed;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +34,9 @@ public record ResourceForm(
         Integer freeCancelHours, Integer maxPerMember,
         Boolean requiresPass,
         String teacher,
-        String room) {
+        String room,
+        String firstDay,
+        String lastDay) {
 
     private static final int MOST_PLACES = 1_000;
     private static final int MOST_LENGTHS = 20;
@@ -40,17 +44,6 @@ public record ResourceForm(
     private static final int LEAST_STEP = 5; // or what is free would be a list of every minute
     private static final Duration ONE_DAY = Duration.ofDays(1);
     private static final Duration LONGEST_WAIT = Duration.ofDays(31);
-
-    public ResourceForm(
-            Map<String, String> names, Map<String, String> section, Map<String, String> descriptions,
-            Map<String, String> locations, String timeZone, Integer capacity, String approval, String holdTime,
-            String reminderLead, Boolean archived, Map<String, String> hours, List<ClosureForm> closures,
-            List<Integer> lengths, Integer everyMinutes, Integer breakMinutes, Integer noticeHours, Integer horizonDays,
-            Integer freeCancelHours, Integer maxPerMember) {
-        this(names, section, descriptions, locations, timeZone, capacity, approval, holdTime, reminderLead, archived,
-                hours, closures, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays, freeCancelHours,
-                maxPerMember, null, null, null);
-    }
 
     public static ResourceForm of(Resource resource) {
         TimeRules rules = resource.ownRules();
@@ -63,17 +56,18 @@ public record ResourceForm(
                 rules.closures().stream().map(ClosureForm::of).toList(),
                 rules.lengths(), rules.everyMinutes(), rules.breakMinutes(),
                 rules.noticeHours(), rules.horizonDays(), resource.freeCancelHours(), resource.maxPerMember(),
-                resource.requirements().pass(), resource.requirements().teacher(), resource.requirements().room());
+                resource.requirements().pass(), resource.requirements().teacher(), resource.requirements().room(),
+                Objects.toString(rules.days().first(), null), Objects.toString(rules.days().last(), null));
     }
 
-    Resource toResource(UUID id, Studio studio, TypedDays days, Instant now) {
+    Resource toResource(UUID id, Studio studio, Instant now) {
         Faults faults = new Faults();
         ZoneId zone = faults.read("timeZone", timeZone, studio.zone(), "fault.zone", ZoneId::of);
         List<Integer> minutes = faults.read("lengths", lengths, List.of(), "fault.lengths", ResourceForm::readLengths);
         TimeRules rules = new TimeRules(
                 zone,
                 readHours(faults, minutes.stream().min(Integer::compare).orElse(0)),
-                days.read(faults),
+                readDays(faults),
                 faults.read("closures", closures, List.of(), "fault.closures", all -> ClosureForm.read(all, zone, now)),
                 minutes,
                 number(faults, "everyMinutes", everyMinutes, 0), number(faults, "breakMinutes", breakMinutes, 0),
@@ -116,6 +110,22 @@ public record ResourceForm(
         return new OpeningHours(readable);
     }
 
+    private DayRange readDays(Faults faults) {
+        LocalDate first = faults.read("firstDay", firstDay, null, "fault.date", ResourceForm::readDay);
+        LocalDate last = faults.read("lastDay", lastDay, null, "fault.date", ResourceForm::readDay);
+        faults.unless(first == null || last == null || !first.isAfter(last), "lastDay", "fault.lastDay");
+        return new DayRange(first, last);
+    }
+
+    /** A browser's date field sends a year that was typed as 27 as 0027. */
+    private static LocalDate readDay(String typed) {
+        LocalDate day = Typed.day(typed);
+        if (day.isBefore(LocalDate.EPOCH)) {
+            throw new IllegalArgumentException("Too long ago: " + typed);
+        }
+        return day;
+    }
+
     private static List<Integer> readLengths(List<Integer> typed) {
         Objects.checkIndex(typed.size(), MOST_LENGTHS + 1);
         long range = TimeRules.LONGEST.toMinutes() - LEAST_STEP + 1;
@@ -133,7 +143,7 @@ public record ResourceForm(
 
     /** Refuses opening hours that fit no booking. Only pages ask for this, because the API has always accepted them. */
     public ResourceForm withUsableHours(Studio studio, Instant now) {
-        TimeRules rules = toResource(null, studio, TypedDays.NONE, now).ownRules();
+        TimeRules rules = toResource(null, studio, now).ownRules();
         Faults faults = new Faults();
         for (String day : rules.hours().daysTooShortFor(Duration.ofMinutes(rules.shortestLength()))) {
             faults.unless(rules.lengths().isEmpty(), "hours." + day, "fault.hours.short|" + rules.shortestLength());

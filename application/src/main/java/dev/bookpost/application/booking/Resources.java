@@ -5,8 +5,6 @@ import dev.bookpost.application.booking.internal.ChangedDetails;
 import dev.bookpost.application.booking.internal.ChangedSessions;
 import dev.bookpost.application.booking.internal.ClosedTimes;
 import dev.bookpost.application.booking.internal.NextTime;
-import dev.bookpost.application.booking.internal.SlotSearch;
-import dev.bookpost.application.booking.internal.TypedDays;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Page;
@@ -80,11 +78,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     /** Returns a resource as a form describes it, without saving anything. */
     public Resource preview(Resource present, ResourceForm form) {
-        return preview(present, form, TypedDays.of(present));
-    }
-
-    public Resource preview(Resource present, ResourceForm form, TypedDays days) {
-        return form.toResource(present.id(), present.studio(), days, clock.instant());
+        return form.toResource(present.id(), present.studio(), clock.instant());
     }
 
     /** Operators created before the studio had a time zone got the default one. */
@@ -187,37 +181,27 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
                 resource.reminderLead(), resource.requirements().teacher(), resource.requirements().room());
     }
 
-    /** @param requestKey the same key and names give the same resource again */
-    public Resource add(Member operator, String requestKey, ResourceForm form) {
-        return add(operator, requestKey, form, TypedDays.NONE);
-    }
-
-    public Resource add(Member operator, String requestKey, ResourceForm form, TypedDays days) {
+    /** Adds a resource from a page. Sending the form again with the same key and names replaces that resource. */
+    public Resource addOrReplace(Member operator, String requestKey, ResourceForm form) {
         Access.toChange(operator);
         UUID id = UUID.nameUUIDFromBytes((requestKey + form.names()).getBytes(StandardCharsets.UTF_8));
         return transactions.call(tx -> {
-            Resource resource = form.toResource(id, tx.resources().studio(), days, clock.instant());
+            Resource resource = form.toResource(id, tx.resources().studio(), clock.instant());
             saveNew(tx, resource);
             return resource;
         });
     }
 
-    /** Like {@link #add}, but a repeated key never changes the resource: different values are a conflict. */
-    public Resource addOnce(Member operator, String requestKey, ResourceForm form) {
-        return addOrReplay(operator, requestKey, form, TypedDays.NONE).value();
-    }
-
-    /** Like {@link #addOnce}, and tells whether the request was a repeat. */
-    public Created<Resource> addOrReplay(Member operator, String requestKey, ResourceForm form, TypedDays days) {
+    /** Adds a resource. A repeated key never changes it: different values are a conflict. */
+    public Created<Resource> add(Member operator, String requestKey, ResourceForm form) {
         Access.toChange(operator);
         UUID id = UUID.nameUUIDFromBytes((operator.id() + " " + requestKey).getBytes(StandardCharsets.UTF_8));
         return transactions.call(tx -> {
-            Resource resource = form.toResource(id, tx.resources().lockStudio(), days, clock.instant());
+            Resource resource = form.toResource(id, tx.resources().lockStudio(), clock.instant());
             Optional<Resource> earlier = tx.resources().find(id);
             if (earlier.isEmpty()) {
                 saveNew(tx, resource);
-            } else if (!ResourceForm.of(earlier.get()).equals(ResourceForm.of(resource))
-                    || !TypedDays.of(earlier.get()).equals(TypedDays.of(resource))) {
+            } else if (!ResourceForm.of(earlier.get()).equals(ResourceForm.of(resource))) {
                 throw new Refusal(Refusal.Code.IDEMPOTENCY_CONFLICT);
             }
             return new Created<>(resource, earlier.isPresent());
@@ -231,17 +215,11 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     /** @param change is given the present state, which nobody else changes meanwhile */
     public Resource change(Member operator, UUID id, UnaryOperator<ResourceForm> change) {
-        return change(operator, id, present -> change.apply(ResourceForm.of(present)), TypedDays::of);
-    }
-
-    /** Also changes the first and last day. Both functions are given the present resource. */
-    public Resource change(
-            Member operator, UUID id, Function<Resource, ResourceForm> form, Function<Resource, TypedDays> days) {
         Access.toChange(operator);
         return edit(tx -> {
             BookingLocks locks = lifecycle.lockToChange(tx, id, List.of());
             Resource present = locks.resource(id);
-            Resource edited = form.apply(present).toResource(id, present.studio(), days.apply(present), clock.instant());
+            Resource edited = change.apply(ResourceForm.of(present)).toResource(id, present.studio(), clock.instant());
             ChangedSessions sessions = new ChangedSessions(tx, present, edited, clock.instant());
             Resource changed = sessions.carry();
             locks.save(changed);
@@ -265,17 +243,6 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             }
             return changed;
         });
-    }
-
-    /**
-     * What can be booked, and by how many at that time.
-     *
-     * @param from a day or a moment; null: today
-     * @param to likewise, and the day is a part; null: a week after the start
-     * @param minutes null: the shortest length
-     */
-    public List<FreeSlot> slots(UUID id, String from, String to, Integer minutes) {
-        return new SlotSearch(transactions, clock).toBook(get(id), new SlotSearch.Query(from, to, minutes));
     }
 
     /** @param next the first free time of the shortest length; empty: there is none within a month */
@@ -302,18 +269,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         });
     }
 
-    /**
-     * What can be booked on these days, of which the last is not one.
-     *
-     * @param moving a booking that may move to where it overlaps itself; null: there is none
-     */
-    public List<FreeSlot> freeOn(Resource resource, LocalDate from, LocalDate to, int minutes, UUID moving) {
-        return occupancyOn(resource, from, to)
-                .without(moving)
-                .freeOn(from, to, minutes, clock.instant());
-    }
-
-    /** Like {@link #freeOn}, but includes the times that are full. */
+    /** Returns the times on these days, of which the last is not one, including those that are full. */
     public List<FreeSlot> timesOn(Resource resource, LocalDate from, LocalDate to, int minutes) {
         return occupancyOn(resource, from, to).timesOn(from, to, minutes, clock.instant());
     }

@@ -43,12 +43,7 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
      * Adds a member without emailing them. The address may be blank; the same key and profile then return the same
      * member, so a double click adds one.
      */
-    public Member add(Member actor, String email, Profile profile, String key) {
-        return addOrReplay(actor, email, profile, key).value();
-    }
-
-    /** Like {@link #add}, and tells whether the request was a repeat. */
-    public Created<Member> addOrReplay(Member actor, String email, Profile profile, String key) {
+    public Created<Member> add(Member actor, String email, Profile profile, String key) {
         Access.toRunDesk(actor);
         profile.check().unless(profile.name() != null, "name", "fault.name").refuse();
         EmailAddress address = address(email, UUID.nameUUIDFromBytes((key + profile).getBytes(UTF_8)));

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -32,16 +31,11 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
             return publicUrl + "/calendar.ics?token=" + token;
         }
     }
-    /** Creates a feed, revoking the owner's previous link to the same calendar. */
-    public IssuedFeed create(Member owner, String scopeName, String teacherName) {
-        return createForSession(null, owner, scopeName, teacherName);
-    }
-
     /**
-     * Like {@link #create}, but refuses if this session has ended meanwhile. A new password revokes the sessions and the feeds, and a
-     * feed that was on its way would otherwise outlast both.
+     * Creates a feed, revoking the owner's previous link to the same calendar. It refuses if this session has ended meanwhile. A new
+     * password revokes the sessions and the feeds, and a feed that was on its way would otherwise outlast both.
      */
-    public IssuedFeed createForSession(@Nullable String session, Member owner, String scopeName, String teacherName) {
+    public IssuedFeed create(@Nullable String session, Member owner, String scopeName, String teacherName) {
         Feed.Scope scope =
                 Faults.readOne("scope", scopeName, Feed.Scope.MEMBER, "fault.unreadable", Feed.Scope::valueOf);
         if (scope != Feed.Scope.MEMBER) {
@@ -77,11 +71,6 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
             tx.feeds().remove(owner.id(), id);
         });
     }
-    /** Returns the iCalendar text of a feed, in its owner's language. Use {@link #lines} for a feed of any size. */
-    public String read(String token, String publicUrl) {
-        return lines(token, publicUrl).collect(Collectors.joining());
-    }
-
     /**
      * Checks the token and returns the lines of a feed. They are read in batches as {@code forEach} consumes them, and no
      * transaction stays open in between.

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * BookingRequest request = useCases.request(desk).askedBy(annId, window);
- * bookings.bookAndView(request.callerId(), request.actor(), wish, window, allowOverlap, passId);
+ * bookings.book(request.callerId(), request.actor(), wish, options);
  * }</pre>
  */
 @NullMarked

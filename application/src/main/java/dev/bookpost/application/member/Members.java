@@ -27,11 +27,6 @@ import java.util.Optional;
 /** Signing up, in and out; confirming an address; a forgotten password. */
 public record Members(Transactions transactions, Approvals approvals, Passwords passwords, Clock clock) {
 
-    /** @param profile see {@link Profile} */
-    public Member signUp(String email, String password, Profile profile) {
-        return signUp(email, password, profile, null);
-    }
-
     /** @param welcomeAt when the email that asks to confirm the address is due, or null for at once */
     public Member signUp(String email, String password, Profile profile, Instant welcomeAt) {
         Optional<EmailAddress> address = Member.parseAddress(email);
@@ -123,16 +118,10 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
      * Confirms the address to which the token was mailed. If that is done without the session of the member, a stranger
      * may have signed up with somebody else's address: what they know must not open the account any longer.
      *
-     * @param newPassword null: in that case a mail asks for one
-     */
-    public void confirm(String token, String session, String newPassword) {
-        confirm(token, session, newPassword, null);
-    }
-
-    /**
-     * Like {@link #confirm(String, String, String)}. Changing the address also requires the member's session or current
-     * password, because the link goes to a stranger if the new address was mistyped.
+     * <p>Changing the address also requires the member's session or current password, because the link goes to a
+     * stranger if the new address was mistyped.
      *
+     * @param newPassword null: in that case a mail asks for one
      * @param currentPassword null if none was given
      */
     public void confirm(String token, String session, String newPassword, String currentPassword) {
@@ -223,12 +212,11 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         return transactions.call(tx -> tx.members().returnPath(token));
     }
 
-    /** Does not tell whether anybody has this address. */
-    public void forgotPassword(String email) {
-        forgotPassword(email, null);
-    }
-
-    /** @param returnPath the page to continue on after the reset, or null */
+    /**
+     * Does not tell whether anybody has this address.
+     *
+     * @param returnPath the page to continue on after the reset, or null
+     */
     public void forgotPassword(String email, String returnPath) {
         EmailAddress address = EmailAddress.parse(email)
                 .orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));

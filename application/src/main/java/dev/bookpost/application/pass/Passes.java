@@ -20,10 +20,8 @@ import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -42,18 +40,12 @@ public record Passes(Transactions transactions) {
             @Nullable String validFrom,
             @Nullable String validUntil,
             @Nullable List<UUID> resourceIds) {}
-    /** The visits and dates that staff can edit. The visits are the total, including those already used. */
-    public record Terms(
-            int visits,
-            @Nullable String validFrom,
-            @Nullable String validUntil) {}
-
     /** A pass with its member. */
     public record Holding(Pass pass, Member member) {}
 
     private record CheckedTerms(
             int visits, @Nullable LocalDate from, @Nullable LocalDate until) {
-        static CheckedTerms of(Terms terms, int used) {
+        static CheckedTerms of(NewPass terms, int used) {
             Faults faults = new Faults();
             LocalDate from = faults.read("validFrom", terms.validFrom(), null, "fault.date", Typed::day);
             LocalDate until = faults.read("validUntil", terms.validUntil(), null, "fault.date", Typed::day);
@@ -66,14 +58,9 @@ public record Passes(Transactions transactions) {
     }
 
     /** Issues a pass. Repeating a request with the same key returns the same pass, and another request is a conflict. */
-    public Pass issue(Member actor, UUID memberId, NewPass request, String key) {
-        return issueOrReplay(actor, memberId, request, key).value();
-    }
-
-    /** Like {@link #issue}, and tells whether the request was a repeat. */
-    public Created<Pass> issueOrReplay(Member actor, UUID memberId, NewPass request, String key) {
+    public Created<Pass> issue(Member actor, UUID memberId, NewPass request, String key) {
         Access.toRunDesk(actor);
-        CheckedTerms terms = CheckedTerms.of(termsOf(request), 0);
+        CheckedTerms terms = CheckedTerms.of(request, 0);
         List<UUID> resourceIds = requireNonNullElse(request.resourceIds(), List.of());
         // Half of the id remembers the key and half the request, also after the pass has been edited. Release 0.4 used
         // the whole of the second hash.
@@ -106,22 +93,11 @@ public record Passes(Transactions transactions) {
     }
 
     /**
-     * Changes the visits and dates of a pass, even one that has expired. Bookings already charged to it stay.
+     * Changes the visits, dates and resources of a pass, even one that has expired. Bookings already charged to it stay.
      *
-     * @param change is given the present terms, which nobody else changes meanwhile
+     * @param change is given the stored pass, which nobody else changes meanwhile, and returns what staff entered
      */
-    public Pass edit(Member actor, UUID memberId, UUID id, UnaryOperator<Terms> change) {
-        return editWithResources(actor, memberId, id, present -> {
-            Terms terms = change.apply(new Terms(
-                    present.visits(),
-                    Objects.toString(present.validFrom(), null),
-                    Objects.toString(present.validUntil(), null)));
-            return new NewPass(terms.visits(), terms.validFrom(), terms.validUntil(), present.resourceIds());
-        });
-    }
-
-    /** Like {@link #edit}, and also changes which resources the pass covers. The change is given the stored pass, and returns what staff entered. */
-    public Pass editWithResources(Member actor, UUID memberId, UUID id, Function<Pass, NewPass> change) {
+    public Pass edit(Member actor, UUID memberId, UUID id, Function<Pass, NewPass> change) {
         Access.toRunDesk(actor);
         return transactions.call(tx -> {
             tx.members().lockExisting(memberId);
@@ -131,7 +107,7 @@ public record Passes(Transactions transactions) {
             }
             int used = pass.visits() - pass.remaining();
             NewPass request = change.apply(pass);
-            CheckedTerms terms = CheckedTerms.of(termsOf(request), used);
+            CheckedTerms terms = CheckedTerms.of(request, used);
             List<UUID> resourceIds = requireNonNullElse(request.resourceIds(), List.of());
             checkResources(tx, resourceIds);
             Pass edited = new Pass(
@@ -146,10 +122,6 @@ public record Passes(Transactions transactions) {
             tx.passLedger().update(edited);
             return edited;
         });
-    }
-
-    private static Terms termsOf(NewPass pass) {
-        return new Terms(pass.visits(), pass.validFrom(), pass.validUntil());
     }
 
     /** The list can contain null if it comes from JSON. */

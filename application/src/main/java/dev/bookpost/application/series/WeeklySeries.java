@@ -5,7 +5,6 @@ import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Seats;
 import dev.bookpost.application.booking.Seats.SeatRequest;
-import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Cancellation;
 import dev.bookpost.application.booking.internal.ChangeConsent;
@@ -14,7 +13,6 @@ import dev.bookpost.application.booking.internal.SeriesEmails;
 import dev.bookpost.application.booking.internal.SeriesLimit;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.series.SeriesConflicts.Conflict;
-import dev.bookpost.application.series.internal.SeriesResult;
 import dev.bookpost.application.waitlist.WaitlistPriority;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
@@ -37,12 +35,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -62,16 +58,14 @@ import org.jspecify.annotations.Nullable;
 public record WeeklySeries(Transactions transactions, Approvals approvals, Clock clock) {
     private static final int MAX_WEEKS = SeriesLimit.MAX_WEEKS;
     /** The dates that were booked and those that were left out. */
-    public record BookedSeries(UUID id, List<Booking> bookings, List<Conflict> skipped) {}
+    public record BookedSeries(UUID id, List<BookingView> dates, List<Conflict> skipped) {}
+
+    private record Outcome(UUID seriesId, List<Booking> bookings, List<Conflict> skipped) {}
     /**
      * Books all dates in one transaction. Throws {@link SeriesConflicts} if no date is available, or if one is
      * unavailable and conflicts may not be skipped.
      */
     public BookedSeries book(SeatRequest first, int weeks, boolean skipConflicts) {
-        return bookAndView(first, weeks, skipConflicts).series();
-    }
-
-    public SeriesResult bookAndView(SeatRequest first, int weeks, boolean skipConflicts) {
         authorize(first);
         new Faults()
                 .unless(weeks >= 1 && weeks <= MAX_WEEKS, "weeks", "fault.weeks|" + MAX_WEEKS)
@@ -79,14 +73,16 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         return transactions.callAsWriter(tx -> {
             BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), List.of(first.memberId()));
             Access.refuseIfRevoked(tx, first.actor());
-            BookedSeries series = bookAvailable(locks, first, weeks, date -> true, "");
+            Outcome series = bookAvailable(locks, first, weeks, date -> true, "");
             if (series.bookings().isEmpty()
                     || (!skipConflicts && !series.skipped().isEmpty())) {
                 throw new SeriesConflicts(series.skipped());
             }
             announce(locks, series.bookings());
-            return new SeriesResult(
-                    series, series.bookings().stream().map(locks::view).toList());
+            return new BookedSeries(
+                    series.seriesId(),
+                    series.bookings().stream().map(locks::view).toList(),
+                    series.skipped());
         });
     }
 
@@ -103,7 +99,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         return transactions.callAsWriter(tx -> {
             BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), List.of(first.memberId()));
             Access.refuseIfRevoked(tx, first.actor());
-            BookedSeries series = bookAvailable(locks, first, MAX_WEEKS, dates::contains, note);
+            Outcome series = bookAvailable(locks, first, MAX_WEEKS, dates::contains, note);
             List<Booking> all = new ArrayList<>(series.bookings());
             all.addAll(alreadyBooked(tx, first, series.skipped()));
             if (all.isEmpty() || all.size() < dates.size()) {
@@ -148,7 +144,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         }
     }
 
-    private BookedSeries bookAvailable(
+    private Outcome bookAvailable(
             BookingLocks locks, SeatRequest first, int weeks, Predicate<LocalDate> wanted, String note) {
         UUID id = UUID.randomUUID();
         Member member = locks.member(first.memberId());
@@ -181,7 +177,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
                 upcoming.add(booked.getLast());
             }
         }
-        return new BookedSeries(id, booked, conflicts);
+        return new Outcome(id, booked, conflicts);
     }
 
     /** Returns the sessions that hold a seat for one of her bookings. She would pay twice for booking them. */
@@ -197,39 +193,11 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
      * Cancels this date and all later ones that have not started. The cancellation deadline applies if the member
      * cancels, or asked staff to.
      */
-    public List<Booking> cancelFrom(Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked) {
-        return cancelFromWith(ChangeConsent.of(memberAsked), actor, bookingId, typedReason);
-    }
-
-    public List<BookingView> cancelFromAndView(
-            Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked) {
-        return cancelFrom(
-                actor,
-                bookingId,
-                typedReason,
-                ChangeConsent.of(memberAsked),
-                (tx, dates) -> BookingView.read(tx, dates, clock.instant()));
-    }
-
-    /** Like {@link #cancelFrom} at the member's request, but excuses the dates that are late. */
-    public List<Booking> cancelFromExcused(Member actor, UUID bookingId, @Nullable String typedReason) {
-        return cancelFromWith(ChangeConsent.EXCUSED, actor, bookingId, typedReason);
-    }
-
-    public List<Booking> cancelFromWith(
-            ChangeConsent consent, Member actor, UUID bookingId, @Nullable String typedReason) {
+    public List<BookingView> cancelFrom(
+            Member actor, UUID bookingId, @Nullable String typedReason, ChangeConsent consent) {
         if (consent.excused()) {
             Access.toRunDesk(actor);
         }
-        return cancelFrom(actor, bookingId, typedReason, consent, (tx, dates) -> List.copyOf(dates));
-    }
-
-    private <R> R cancelFrom(
-            Member actor,
-            UUID bookingId,
-            @Nullable String typedReason,
-            ChangeConsent consent,
-            BiFunction<Transaction, List<Booking>, R> result) {
         Access.toBook(actor, actor.id());
         String reason = Bookings.cleanReason(typedReason);
         return transactions.callAsWriter(tx -> {
@@ -255,7 +223,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
                 new SeriesEmails(locks.facts())
                         .send(cancelled, resource, locks.member(found.memberId()), cancellation.byDesk());
             }
-            return result.apply(tx, cancelled);
+            return BookingView.read(tx, cancelled, clock.instant());
         });
     }
 
@@ -269,22 +237,5 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
                 .filter(date -> !date.slot().start().isBefore(first.slot().start()) && !date.isRunning(clock.instant()))
                 .map(locks::lock)
                 .toList();
-    }
-
-    /** Keeps one date for each decision that staff have to make: the first in the list. */
-    public List<Bookings.Visit> onePerRequest(List<Bookings.Visit> pending) {
-        return transactions.call(tx -> {
-            Set<UUID> covered = new HashSet<>();
-            List<Bookings.Visit> requests = new ArrayList<>();
-            for (Bookings.Visit visit : pending) {
-                if (!covered.contains(visit.booking().id())) {
-                    requests.add(visit);
-                    new BookingFacts(tx)
-                            .requestOf(visit.booking(), visit.resource(), clock.instant())
-                            .forEach(date -> covered.add(date.id()));
-                }
-            }
-            return requests;
-        });
     }
 }

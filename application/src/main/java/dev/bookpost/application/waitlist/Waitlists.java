@@ -11,7 +11,6 @@ import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Eligibility;
 import dev.bookpost.application.booking.internal.OwnOverlaps;
-import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.waitlist.internal.WaitlistTimes;
 import dev.bookpost.domain.Page;
@@ -148,15 +147,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         });
     }
     /** Accepts an offer. Accepting again changes nothing. Cancelling the booking declines it. */
-    public Booking accept(Member actor, UUID bookingId) {
-        return accept(actor, bookingId, Projection.BOOKING);
-    }
-
-    public BookingView acceptAndView(Member actor, UUID bookingId) {
-        return accept(actor, bookingId, Projection.VIEW);
-    }
-
-    private <R> R accept(Member actor, UUID bookingId, Projection<R> result) {
+    public BookingView accept(Member actor, UUID bookingId) {
         Access.toBook(actor, actor.id());
         Function<Transaction, Booking> find = tx -> Bookings.visible(tx, actor, bookingId);
         return approvals
@@ -164,7 +155,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                 .changeInPlace(transactions, find, (tx, found) -> Freed.NOTHING, (locks, booking) -> {
                     Access.refuseIfRevoked(locks.tx(), actor);
                     if (booking.state().isLive() && !booking.details().offered()) {
-                        return result.of(locks::view, booking);
+                        return locks.view(booking);
                     }
                     if (!booking.state().isLive() || booking.isOverdue(clock.instant())) {
                         throw new Refusal(Code.WRONG_STATE);
@@ -173,7 +164,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                         throw new Refusal(Code.OUTSIDE_HOURS);
                     }
                     BookingState accepted = locks.seats().initialState(actor, booking.resourceId(), booking.slot());
-                    return result.of(locks::view, locks.seats().changeStatus(booking, accepted));
+                    return locks.view(locks.seats().changeStatus(booking, accepted));
                 });
     }
     /** Lists entries by start time and position. Members can list only their own. */
@@ -198,13 +189,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                     .toList();
         });
     }
-    /** Returns why someone from {@link #list} would be skipped if a seat became free now. {@code SLOT_TAKEN} means the teacher or room. */
-    public Optional<Code> obstacle(WaitingMember waiting) {
-        return Optional.ofNullable(
-                obstacles(List.of(waiting)).get(waiting.entry().id()));
-    }
-
-    /** Returns the {@link #obstacle} of each entry that has one, by the entry's id. */
+    /** Returns why people from {@link #list} would be skipped if a seat became free now, by the entry's id. {@code SLOT_TAKEN} means the teacher or room. */
     public Map<UUID, Code> obstacles(List<WaitingMember> waiting) {
         if (waiting.isEmpty()) {
             return Map.of();

@@ -149,7 +149,7 @@ public final class TestStudio implements AutoCloseable {
 
     public Person person(String name, Role role) {
         String email = newEmail();
-        useCases.members().signUp(email, PASSWORD, new Profile(name, null, null, null, null));
+        useCases.members().signUp(email, PASSWORD, new Profile(name, null, null, null, null), null);
         db.execute("update member set role = ?, email_confirmed = true where email = ?", role.name(), email);
         Members.Session session = useCases.members().signIn(email, PASSWORD, "test");
         return new Person(

@@ -2,7 +2,10 @@ package dev.bookpost.tests.attendance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.booking.BookingOptions;
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.MoveOptions;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.application.pass.Passes;
@@ -157,7 +160,16 @@ class WalkInsPropertyTest {
                 .count();
         if (succeedsIf(
                 hasRoom(slot),
-                () -> ledger.add(new Entry(useCases.bookings().bookWithSingleVisit(owner, wish), member)))) {
+                () -> ledger.add(new Entry(
+                        useCases.bookings()
+                                .book(
+                                        owner.id(),
+                                        owner,
+                                        wish,
+                                        new BookingOptions(BookingWindow.OVERRIDDEN, true, true, null))
+                                .value()
+                                .booking(),
+                        member)))) {
             issued.merge(member, 1, Math::max);
             seatsOfNoShows += booked >= CAPACITY ? 1 : 0;
         }
@@ -177,7 +189,13 @@ class WalkInsPropertyTest {
         if (!slot.equals(entry.slot)
                 && succeedsIf(
                         hasRoom(slot),
-                        () -> useCases.bookings().reschedule(owner, entry.id, slot, BookingWindow.OVERRIDDEN, null))) {
+                        () -> useCases.bookings()
+                                .reschedule(
+                                        owner,
+                                        entry.id,
+                                        slot,
+                                        new MoveOptions(
+                                                BookingWindow.OVERRIDDEN, null, true, ChangeConsent.of(false))))) {
             entry.slot = slot;
             entry.attendance = null;
             entry.excused = false;
@@ -189,7 +207,7 @@ class WalkInsPropertyTest {
             useCases.attendance().waive(owner, entry.id);
             entry.excused = true;
         } else {
-            useCases.bookings().cancel(owner, entry.id, null);
+            useCases.bookings().cancel(owner, entry.id, null, null, ChangeConsent.of(false));
             entry.live = false;
         }
     }
@@ -234,7 +252,8 @@ class WalkInsPropertyTest {
                         owner,
                         "",
                         new Profile("Guest", null, null, null, null),
-                        UUID.randomUUID().toString());
+                        UUID.randomUUID().toString())
+                .value();
     }
 
     private <T> T pick(List<T> options) {

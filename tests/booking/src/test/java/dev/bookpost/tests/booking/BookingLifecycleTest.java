@@ -17,8 +17,11 @@ import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.BookingNotifications;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Wish;
+import dev.bookpost.application.booking.MoveOptions;
 import dev.bookpost.application.booking.Reminders;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.http.Json;
@@ -76,7 +79,8 @@ class BookingLifecycleTest {
             Booking moving = !live.isEmpty() && random.nextBoolean() ? live.remove(random.nextInt(live.size())) : null;
             Supplier<Booking> attempt = () -> moving == null
                     ? bookings.book(member.member(), wish(room, slot))
-                    : bookings.reschedule(member.member(), moving.id(), slot);
+                    : bookings.reschedule(member.member(), moving.id(), slot, MoveOptions.of(ChangeConsent.of(false)))
+                            .booking();
             boolean fits = IntStream.range(from, to)
                     .mapToObj(hour -> new Slot(at(hour), at(hour + 1)))
                     .allMatch(hour -> live.stream()
@@ -89,7 +93,7 @@ class BookingLifecycleTest {
             } else {
                 assertThatThrownBy(attempt::get).hasMessage("slot-taken");
                 if (moving != null) {
-                    bookings.cancel(member.member(), moving.id(), null);
+                    bookings.cancel(member.member(), moving.id(), null, null, ChangeConsent.of(false));
                 }
             }
         }
@@ -115,7 +119,9 @@ class BookingLifecycleTest {
                 clock);
         Wish wish = wish(STUDIO.resource("'capacity': 1"), new Slot(at(33), at(34)));
         assertThatThrownBy(() -> wired.book(member.member(), wish)).hasMessage("listener failed");
-        assertThat(bookings.visits(member.member())).isEmpty();
+        assertThat(bookings.visits(
+                        member.member(), new Filter(null, null, member.member().id(), null, null)))
+                .isEmpty();
         assertThat(STUDIO.column("select kind from email where recipient = ?", member.email()))
                 .containsExactly("member-welcome");
     }
@@ -183,7 +189,7 @@ class BookingLifecycleTest {
                 .expect(200);
         String address = newEmail();
         STUDIO.useCases.accounts().changeEmail(member.member(), address, PASSWORD);
-        STUDIO.useCases.members().confirm(STUDIO.token(address), member.client().token(), null);
+        STUDIO.useCases.members().confirm(STUDIO.token(address), member.client().token(), null, null);
         new Reminders(STUDIO.useCases.clock()).refreshQueued(STUDIO.transactions, 1_000); // as after a restart
 
         assertThat(reminders(address)).hasSize(25).allMatch(payload -> payload.contains("New Street 1"));
@@ -217,7 +223,7 @@ class BookingLifecycleTest {
                 bookings.reminders().refreshQueued(STUDIO.transactions, 1_000);
             } else {
                 for (Booking booking : existing.subList(thread * 50, thread * 50 + 50)) {
-                    bookings.cancel(operator, booking.id(), null);
+                    bookings.cancel(operator, booking.id(), null, null, ChangeConsent.of(false));
                     bookings.book(operator, seat);
                 }
             }

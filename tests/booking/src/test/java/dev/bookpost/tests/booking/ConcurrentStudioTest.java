@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.booking.MoveOptions;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Booking;
@@ -65,7 +67,8 @@ class ConcurrentStudioTest extends StudioFixture {
         }
         int promotions = 0;
         for (Actor actor : actors) {
-            int all = bookings.visits(actor.member).size();
+            int all = bookings.visits(actor.member, new Filter(null, null, actor.member.id(), null, null))
+                    .size();
             promotions += all - actor.bookedDirectly;
             actor.expected.addAll(Collections.nCopies(all, "booking-confirmed"));
             assertThat(emails(actor.person)).containsExactlyInAnyOrderElementsOf(actor.expected);
@@ -130,7 +133,7 @@ class ConcurrentStudioTest extends StudioFixture {
                 case 2 -> STUDIO.useCases.waitlists().join(member, member.id(), room, time, "");
                 case 3 ->
                     live().stream().findFirst().ifPresent(booking -> {
-                        bookings.cancel(member, booking.id(), null);
+                        bookings.cancel(member, booking.id(), null, null, ChangeConsent.of(false));
                         expected.add("booking-cancelled");
                     });
                 default ->
@@ -138,7 +141,8 @@ class ConcurrentStudioTest extends StudioFixture {
                             .filter(booking -> !booking.slot().equals(time))
                             .findFirst()
                             .ifPresent(booking -> {
-                                bookings.reschedule(member, booking.id(), time);
+                                bookings.reschedule(
+                                        member, booking.id(), time, MoveOptions.of(ChangeConsent.of(false)));
                                 expected.add("booking-changed");
                             });
             }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client.Answer;
@@ -43,7 +44,12 @@ class FrontDeskTest {
                 .doesNotContain("aria-invalid", "class=\"err\"");
         assertThat(desk(TOMORROW, "who=Anna", "name=Anna", "email=" + joanna.email()))
                 .contains("different name", "Joanna Smith");
-        assertThat(STUDIO.useCases.bookings().visits(joanna.member())).isEmpty();
+        assertThat(STUDIO.useCases
+                        .bookings()
+                        .visits(
+                                joanna.member(),
+                                new Filter(null, null, joanna.member().id(), null, null)))
+                .isEmpty();
         assertThat(desk(TOMORROW, "who= joanna  SMITH")).contains("Confirmed", joanna.email());
     }
 
@@ -100,7 +106,9 @@ class FrontDeskTest {
         String path = "/bookings/"
                 + STUDIO.useCases
                         .bookings()
-                        .visits(member.member())
+                        .visits(
+                                member.member(),
+                                new Filter(null, null, member.member().id(), null, null))
                         .getFirst()
                         .booking()
                         .id();

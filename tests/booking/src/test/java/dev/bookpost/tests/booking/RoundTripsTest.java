@@ -2,6 +2,7 @@ package dev.bookpost.tests.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.TestDatabase;
@@ -106,8 +107,12 @@ class RoundTripsTest {
                     "update waitlist_entry set seq = default where member_id = ?",
                     cleo.member().id());
             return Stream.<Runnable>of(
-                            () -> STUDIO.useCases.bookings().cancel(ann.member(), UUID.fromString(first), null),
-                            () -> STUDIO.useCases.bookings().cancel(ben.member(), UUID.fromString(second), null),
+                            () -> STUDIO.useCases
+                                    .bookings()
+                                    .cancel(ann.member(), UUID.fromString(first), null, null, ChangeConsent.of(false)),
+                            () -> STUDIO.useCases
+                                    .bookings()
+                                    .cancel(ben.member(), UUID.fromString(second), null, null, ChangeConsent.of(false)),
                             STUDIO.useCases.waitlists()::review,
                             () -> book(ann, yoga, hour))
                     .map(step -> POOL.roundTripsOf(step).size())
@@ -151,17 +156,6 @@ class RoundTripsTest {
             book(ann, STUDIO.resource("'capacity': 1"), 30 + number);
             book(ann, STUDIO.resource("'capacity': 1, 'teacher': 'Kim'"), 200 + number);
         });
-    }
-
-    @Test
-    void a_caller_that_wants_no_view_does_not_read_one() {
-        UUID id = UUID.fromString(book(ann, yoga, FRIDAY));
-        assertThat(POOL.roundTripsOf(() -> {
-                    STUDIO.useCases.approvals().approve(STUDIO.operator.member(), id, null);
-                    STUDIO.useCases.waitlists().accept(ann.member(), id);
-                    STUDIO.useCases.bookings().cancel(ann.member(), id, null);
-                }))
-                .noneMatch(sql -> sql.contains("teacher_substitution"));
     }
 
     @Test

@@ -15,7 +15,8 @@ class AddedMemberTest extends StudioFixture {
     private final String email = TestStudio.newEmail();
     private final Member member = STUDIO.useCases
             .directory()
-            .add(STUDIO.operator.member(), email, new Profile("Imported", null, null, null, null), "");
+            .add(STUDIO.operator.member(), email, new Profile("Imported", null, null, null, null), "")
+            .value();
     private final Browser browser = new Browser(STUDIO.visitor);
 
     private static List<String> textsSentTo(String address) {

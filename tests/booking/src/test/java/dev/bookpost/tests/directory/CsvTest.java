@@ -1,10 +1,12 @@
 package dev.bookpost.tests.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
-import dev.bookpost.application.directory.MemberImport;
+import dev.bookpost.application.directory.internal.ImportLine;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.http.csv.MemberCsv;
+import dev.bookpost.http.csv.internal.CsvTable;
+import dev.bookpost.http.csv.internal.MemberReader;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio.Person;
@@ -23,6 +25,13 @@ class CsvTest extends StudioFixture {
                 .POST(BodyPublishers.ofString(csv)));
     }
 
+    private static List<ImportLine> people(byte[] file) {
+        return new MemberReader(new CsvTable(file).withoutInferredColumns())
+                .read(null).lines().stream()
+                        .filter(line -> line.kind() != ImportLine.LineType.HEADING)
+                        .toList();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "UTF-8, 이름, 김똠방",
@@ -39,11 +48,14 @@ class CsvTest extends StudioFixture {
             String csv = "Members, March||\r\n\r\n%s|E-Mail|Mobile\r\n||\r\n\"%s\"| A@Mail.Example |010-1\r\n"
                     .formatted(heading, name)
                     .replace("|", delimiter);
-            assertThat(new MemberCsv(csv.getBytes(Charset.forName(charset)))
-                            .sheet()
-                            .rows())
-                    .containsExactly(
-                            new MemberImport.ImportRow(5, name, new EmailAddress("a@mail.example"), "010-1", null));
+            assertThat(people(csv.getBytes(Charset.forName(charset))))
+                    .extracting(
+                            ImportLine::number,
+                            ImportLine::name,
+                            ImportLine::email,
+                            ImportLine::phone,
+                            ImportLine::locale)
+                    .containsExactly(tuple(5L, name, new EmailAddress("a@mail.example"), "010-1", null));
         }
     }
 
@@ -115,10 +127,8 @@ class CsvTest extends StudioFixture {
         "'이름,성/정민,정', 정정민"
     })
     void a_surname_column_does_not_repeat_the_surname(String csv, String name) {
-        assertThat(new MemberCsv(csv.replace('/', '\n').getBytes(StandardCharsets.UTF_8))
-                        .sheet()
-                        .rows())
-                .extracting(MemberImport.ImportRow::name)
+        assertThat(people(csv.replace('/', '\n').getBytes(StandardCharsets.UTF_8)))
+                .extracting(ImportLine::name)
                 .containsExactly(name);
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.MoveOptions;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.feed.CalendarFeeds;
 import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.member.Members;
@@ -139,7 +141,7 @@ class EmailConfirmedTest {
         String correction = TestStudio.newEmail();
         STUDIO.useCases.accounts().changeEmail(sam.member(), correction, TestStudio.PASSWORD);
         String link = STUDIO.token(correction);
-        MEMBERS.forgotPassword(sam.email());
+        MEMBERS.forgotPassword(sam.email(), null);
         String held = sam.book(room, 40, 41).expect(201).text("id");
         STUDIO.db.execute("insert into calendar_feed values (?, sha256('feed'), ?, 'MEMBER', '')", id, id);
         STUDIO.db.execute(
@@ -161,7 +163,7 @@ class EmailConfirmedTest {
         assertThat(QueuedEmails.of(STUDIO, sam, "booking-confirmed").getFirst().getPlainText())
                 .contains("Una");
         assertThat(DESK.get("/api/bookings/" + held).text("status")).isEqualTo("CONFIRMED");
-        MEMBERS.forgotPassword(sam.email());
+        MEMBERS.forgotPassword(sam.email(), null);
         MEMBERS.resetPassword(STUDIO.token(sam.email()), "her own password");
         signIn(sam.email(), "her own password").expect(201);
     }
@@ -212,13 +214,13 @@ class EmailConfirmedTest {
         assertThatThrownBy(() -> {
                     switch (request) {
                         case "feed" ->
-                            new CalendarFeeds(STUDIO.transactions, MEMBERS.clock()).create(sam, "MEMBER", "");
+                            new CalendarFeeds(STUDIO.transactions, MEMBERS.clock()).create(null, sam, "MEMBER", "");
                         case "profile" -> STUDIO.useCases.accounts().change(sam, SAM);
                         case "waitlist" -> STUDIO.useCases.waitlists().joinOnceConfirmed(sam, room, full, "");
                         case "book" -> bookings.book(sam, new Bookings.Wish(room, sam.id(), free, "", null, true));
-                        case "move" -> bookings.reschedule(sam, held, free);
+                        case "move" -> bookings.reschedule(sam, held, free, MoveOptions.of(ChangeConsent.of(false)));
                         case "accept" -> STUDIO.useCases.waitlists().accept(sam, held);
-                        default -> bookings.cancel(sam, held, null);
+                        default -> bookings.cancel(sam, held, null, null, ChangeConsent.of(false));
                     }
                 })
                 .isInstanceOfSatisfying(
@@ -304,7 +306,7 @@ class EmailConfirmedTest {
             Consumer<Member> sequence = sequences.remove();
             Member member = account(kind);
             sequence.accept(member);
-            MEMBERS.forgotPassword(other);
+            MEMBERS.forgotPassword(other, null);
             assertThat(queued(other)).isEmpty();
             assertThat(STUDIO.column("select email from member where id = ?", member.id()))
                     .containsExactly(member.emailText());
@@ -343,18 +345,19 @@ class EmailConfirmedTest {
         return switch (kind) {
             case "new" -> STUDIO.useCases.verifiedMembers().add(owner, email, SAM);
             case "invited" -> MEMBERS.invite(owner, email, SAM);
-            case "no address" -> STUDIO.useCases.directory().add(owner, "", SAM, email);
-            case "unconfirmed" -> MEMBERS.signUp(email, TestStudio.PASSWORD, SAM);
+            case "no address" ->
+                STUDIO.useCases.directory().add(owner, "", SAM, email).value();
+            case "unconfirmed" -> MEMBERS.signUp(email, TestStudio.PASSWORD, SAM, null);
             case "confirmed" -> STUDIO.member("Sam").member();
             case "staff" -> STUDIO.person("Sam", Role.VIEWER).member();
             case "invited staff" -> STUDIO.useCases.staff().assign(owner, email, "Sam", "operator");
             case "confirmed by link" -> {
-                Member member = MEMBERS.signUp(email, TestStudio.PASSWORD, SAM);
-                MEMBERS.confirm(STUDIO.token(email), "", null);
+                Member member = MEMBERS.signUp(email, TestStudio.PASSWORD, SAM, null);
+                MEMBERS.confirm(STUDIO.token(email), "", null, null);
                 yield member.withConfirmed(member.email());
             }
             case "former staff" -> {
-                MEMBERS.signUp(email, TestStudio.PASSWORD, SAM);
+                MEMBERS.signUp(email, TestStudio.PASSWORD, SAM, null);
                 STUDIO.useCases.staff().assign(owner, email, "Sam", "viewer");
                 yield STUDIO.useCases.staff().assign(owner, email, "Sam", "member");
             }

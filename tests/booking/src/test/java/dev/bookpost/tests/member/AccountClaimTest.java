@@ -21,13 +21,13 @@ class AccountClaimTest extends StudioFixture {
     private final Members members = STUDIO.useCases.members();
     private final CalendarFeeds feeds = STUDIO.useCases.feeds();
     private final String address = TestStudio.newEmail();
-    private final Member sam =
-            members.signUp(address, TestStudio.PASSWORD, new Profile("Sam", null, null, "Pacific/Auckland", false));
+    private final Member sam = members.signUp(
+            address, TestStudio.PASSWORD, new Profile("Sam", null, null, "Pacific/Auckland", false), null);
 
     private void claim(String how) {
         switch (how) {
-            case "link" -> members.confirm(STUDIO.token(address), "", null);
-            case "link and password" -> members.confirm(STUDIO.token(address), "", "her own password");
+            case "link" -> members.confirm(STUDIO.token(address), "", null, null);
+            case "link and password" -> members.confirm(STUDIO.token(address), "", "her own password", null);
             case "reset" -> resetPassword();
             default ->
                 OWNER.send("PATCH", "/api/members/" + sam.id(), "{'emailConfirmed': true}")
@@ -36,7 +36,7 @@ class AccountClaimTest extends StudioFixture {
     }
 
     private void resetPassword() {
-        members.forgotPassword(address);
+        members.forgotPassword(address, null);
         members.resetPassword(STUDIO.token(address), "her own password");
     }
 
@@ -60,7 +60,7 @@ class AccountClaimTest extends StudioFixture {
         STUDIO.db.execute("delete from email_outbox where kind = 'booking-reminder'");
         resetPassword(); // His requests must be refused even once the account has a password again.
         assertThat(List.<Runnable>of(
-                        () -> feeds.create(sam, "MEMBER", ""),
+                        () -> feeds.create(null, sam, "MEMBER", ""),
                         () -> feeds.revoke(sam, UUID.randomUUID()),
                         () -> STUDIO.useCases.accounts().signOutElsewhere(sam, ""),
                         () -> STUDIO.useCases.accounts().change(sam, new Profile(null, null, null, null, false))))
@@ -72,10 +72,10 @@ class AccountClaimTest extends StudioFixture {
         String session =
                 members.signIn(address, TestStudio.PASSWORD, "test").token().text();
 
-        members.confirm(STUDIO.token(address), session, null);
+        members.confirm(STUDIO.token(address), session, null, null);
 
         assertThat(stored()).isEqualTo(sam.withConfirmed(sam.email()));
-        feeds.createForSession(session, sam, "MEMBER", "");
+        feeds.create(session, sam, "MEMBER", "");
         assertThat(feeds.of(sam)).hasSize(1);
     }
 
@@ -83,10 +83,10 @@ class AccountClaimTest extends StudioFixture {
     void a_feed_does_not_outlast_the_session_of_a_confirmed_account() {
         Members.Session stolen = members.signIn(STUDIO.member("Ann").email(), TestStudio.PASSWORD, "test");
         String ann = stolen.member().emailText();
-        members.forgotPassword(ann);
+        members.forgotPassword(ann, null);
         members.resetPassword(STUDIO.token(ann), "her own password");
 
-        assertThatThrownBy(() -> feeds.createForSession(stolen.token().text(), stolen.member(), "MEMBER", ""))
+        assertThatThrownBy(() -> feeds.create(stolen.token().text(), stolen.member(), "MEMBER", ""))
                 .hasMessage("unauthenticated");
     }
 }

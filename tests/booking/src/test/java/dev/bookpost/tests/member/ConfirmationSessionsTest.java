@@ -101,7 +101,7 @@ class ConfirmationSessionsTest {
         };
 
         new Members(members.transactions(), members.approvals(), overtaken, members.clock())
-                .confirm(link, "", PASSWORD);
+                .confirm(link, "", PASSWORD, null);
 
         app.get("/api/members/me").expect(401);
         signIn(PASSWORD).expect(201);

@@ -3,6 +3,8 @@ package dev.bookpost.tests.pass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.MoveOptions;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.booking.internal.WeeklyTime;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.pass.Passes;
@@ -210,7 +212,8 @@ class VisitsPropertyTest {
     }
 
     private void cancelByMember(Entry entry) {
-        useCases.bookings().cancelForMember(random.nextBoolean() ? entry.member : owner, entry.id, null, null);
+        useCases.bookings()
+                .cancel(random.nextBoolean() ? entry.member : owner, entry.id, null, null, ChangeConsent.of(true));
         assertThat(entry.present).isFalse();
         entry.live = false;
         entry.usesVisit &= isLate(entry);
@@ -218,7 +221,8 @@ class VisitsPropertyTest {
 
     private void moveByMember(Entry entry) {
         Slot slot = useCases.bookings()
-                .reschedule(entry.member, entry.id, session())
+                .reschedule(entry.member, entry.id, session(), MoveOptions.of(ChangeConsent.of(false)))
+                .booking()
                 .slot();
         if (!slot.equals(entry.slot)) {
             assertThat(entry.present).isFalse();
@@ -233,7 +237,10 @@ class VisitsPropertyTest {
     private void moveByStudio(Entry entry) {
         noteStudioMove(
                 entry,
-                useCases.bookings().reschedule(owner, entry.id, session()).slot());
+                useCases.bookings()
+                        .reschedule(owner, entry.id, session(), MoveOptions.of(ChangeConsent.of(false)))
+                        .booking()
+                        .slot());
     }
 
     private void noteStudioMove(Entry entry, Slot slot) {
@@ -252,7 +259,7 @@ class VisitsPropertyTest {
                 .min(Comparator.comparing(entry -> entry.slot.start()))
                 .orElseThrow();
         if (next.slot.start().isAfter(CLOCK.now.plusSeconds(3_600))) {
-            useCases.bookings().cancel(owner, any.id, null);
+            useCases.bookings().cancel(owner, any.id, null, null, ChangeConsent.of(false));
             noteStudioCancellation(any);
         } else {
             Attendance attendance = pick(List.of(Attendance.values()));

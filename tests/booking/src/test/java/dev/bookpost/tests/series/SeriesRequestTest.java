@@ -2,11 +2,14 @@ package dev.bookpost.tests.series;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.timetable.internal.PendingRequests;
 import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.text.Texts;
 import dev.bookpost.tests.booking.QueuedEmails;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,8 +68,10 @@ class SeriesRequestTest extends StudioFixture {
     void a_date_that_the_member_moved_is_a_request_of_its_own() {
         move(member, dates.get(1), 41 + WEEK).expect(200);
         assertThat(STUDIO.useCases
-                        .series()
-                        .onePerRequest(STUDIO.useCases.bookings().upcoming(member.member())))
+                        .pendingRequests()
+                        .first(STUDIO.operator.member(), Integer.MAX_VALUE, new Texts(Locale.ENGLISH)))
+                .map(PendingRequests.Request::visit)
+                .filteredOn(visit -> visit.member().id().equals(member.member().id()))
                 .extracting(visit -> visit.booking().id().toString())
                 .isEqualTo(dates.subList(0, 2));
         act(staff, dates.getFirst(), "approve").expect(200);

@@ -3,6 +3,7 @@ package dev.bookpost.tests.timetable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.booking.internal.WeeklyTime;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.notice.internal.Calls;
@@ -116,7 +117,8 @@ class ArrivalsPropertyTest {
                 case 12 ->
                     upcoming().stream()
                             .findFirst()
-                            .ifPresent(booking -> useCases.bookings().cancel(owner, booking.id(), null));
+                            .ifPresent(booking -> useCases.bookings()
+                                    .cancel(owner, booking.id(), null, null, ChangeConsent.of(false)));
                 default -> Stream.generate(() -> pick(members)).limit(3).forEach(this::bookOrWait);
             }
             deliver();

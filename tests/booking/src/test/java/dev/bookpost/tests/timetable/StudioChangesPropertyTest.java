@@ -3,6 +3,7 @@ package dev.bookpost.tests.timetable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.booking.internal.WeeklyTime;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Profile;
@@ -88,7 +89,8 @@ class StudioChangesPropertyTest {
                             owner,
                             "",
                             new Profile("Child", null, null, null, null),
-                            UUID.randomUUID().toString()));
+                            UUID.randomUUID().toString())
+                    .value());
     private final List<WeeklyTime> timetable = new ArrayList<>(DAYS.stream()
             .map(days -> new WeeklyTime(days.getFirst(), STARTS.getFirst()))
             .toList());
@@ -182,7 +184,8 @@ class StudioChangesPropertyTest {
         Member member = pick(members);
         standing(member).bookings().stream()
                 .findFirst()
-                .ifPresent(booking -> useCases.bookings().cancel(member, booking.id(), null));
+                .ifPresent(booking ->
+                        useCases.bookings().cancel(member, booking.id(), null, null, ChangeConsent.of(false)));
     }
 
     /** Runs a change by the studio, and checks what it did to each member. */

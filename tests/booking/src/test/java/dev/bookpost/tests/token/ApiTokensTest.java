@@ -82,7 +82,7 @@ class ApiTokensTest {
         Client other = STUDIO.apiToken(colleague, "'role': 'viewer'");
         switch (recovery) {
             case "reset" -> {
-                members.forgotPassword(owner.email());
+                members.forgotPassword(owner.email(), null);
                 members.resetPassword(STUDIO.token(owner.email()), "longer still");
             }
             case "operator password" -> commands.changePassword(owner.member().email(), "longer still");

@@ -70,7 +70,7 @@ class FirstHourPagesTest {
     }
 
     private void resetPassword() throws IOException {
-        studio.useCases.members().forgotPassword("zoe@mail.example");
+        studio.useCases.members().forgotPassword("zoe@mail.example", null);
         page = phone().open(studio.visitor, "/reset?token=" + studio.token("zoe@mail.example"));
         shows("reset", texts.get("reset.text"));
         page.type("password", "another password").press(texts.get("reset.button"));
