@@ -23,12 +23,8 @@ record AddressedMessage(
         Envelope envelope,
         @Nullable CombinedRecipients combined) {
 
-    AddressedMessage(MimeMessage message, EmailAddress recipient, Envelope envelope) {
-        this(message, recipient, envelope, null);
-    }
-
-    AddressedMessage toAll(CombinedRecipients recipients) {
-        return new AddressedMessage(message, recipient, envelope, recipients);
+    AddressedMessage(ComposedMessage composed, @Nullable CombinedRecipients combined) {
+        this(composed.message(), composed.recipient(), composed.envelope(), combined);
     }
 
     AddressedMessage withEnvelopeSender(String address) {

@@ -10,7 +10,6 @@ import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.smtp.outbox.internal.Payloads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,21 +55,9 @@ final class CombinedSends {
         this.connections = connections;
     }
 
-    /**
-     * Returns the code for the Message-ID of all siblings of this email's message. It is stored with each sibling, so a retry has
-     * the same Message-ID whether or not it is combined, and even after a crash.
-     */
-    static Optional<TrackingCode> sharedCodeOf(Mail mail) {
-        try {
-            return Optional.ofNullable(Payloads.envelopeOf(mail).sharedId()).map(id -> new TrackingCode(id, id));
-        } catch (IOException damaged) { // composing the email reports that
-            return Optional.empty();
-        }
-    }
-
     /** Adds the shared code to the receipt of a sibling that was sent alone, for bounces that quote only the Message-ID. */
     static SendReceipt withSharedCode(SendReceipt receipt, Mail mail) {
-        return sharedCodeOf(mail)
+        return MessageHeaders.sharedCodeOf(mail)
                 .filter(code -> receipt.outcome() instanceof Delivered)
                 .map(code -> new SendReceipt(receipt.outcome(), code.text(), Duration.ZERO))
                 .orElse(receipt);
@@ -93,12 +80,12 @@ final class CombinedSends {
         } catch (IOException | IllegalArgumentException damaged) {
             return separate(siblings);
         }
-        TrackingCode code = sharedCodeOf(siblings.getFirst())
+        TrackingCode code = MessageHeaders.sharedCodeOf(siblings.getFirst())
                 .orElseGet(() -> new TrackingCode(siblings.getFirst().id(), UUID.randomUUID()));
         Optional<SendOutcome> outcome = messages.run(
                 withCode(siblings.getFirst(), code),
                 message -> {},
-                message -> connections.send(message.toAll(recipients), requests.getFirst()));
+                message -> connections.send(new AddressedMessage(message, recipients), requests.getFirst()));
         return switch (outcome.orElseGet(NotStarted::new)) {
             case Delivered delivered -> receipts(siblings, recipients, code);
             case Rejected lost when lost.uncertain() -> receipts(siblings, recipients, code);

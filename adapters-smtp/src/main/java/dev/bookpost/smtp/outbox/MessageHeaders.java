@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.smtp.outbox.internal.Payloads;
 import dev.bookpost.smtp.outbox.internal.mime.HeaderText;
 import jakarta.mail.Address;
 import jakarta.mail.MessagingException;
@@ -59,7 +60,7 @@ public final class MessageHeaders {
 
     /** Completes and signs a message whose changes have been saved. Saving it again would undo this. */
     static MimeMessage complete(
-            MimeMessage message, Mail mail, @Nullable EmailAddress sender, SmtpOptions options, Composer composer)
+            MimeMessage message, Mail mail, @Nullable EmailAddress sender, MessageOptions options, Composer composer)
             throws IOException, MessagingException {
         Optional<String> code = trackingCode(mail);
         if (code.isPresent()) {
@@ -139,5 +140,17 @@ public final class MessageHeaders {
 
     private static Part firstPart(Part multipart) throws IOException, MessagingException {
         return ((Multipart) multipart.getContent()).getBodyPart(0);
+    }
+
+    /**
+     * Returns the code for the Message-ID of all siblings of this email's message. It is stored with each sibling, so a retry has
+     * the same Message-ID whether or not it is combined, and even after a crash.
+     */
+    static Optional<TrackingCode> sharedCodeOf(Mail mail) {
+        try {
+            return Optional.ofNullable(Payloads.envelopeOf(mail).sharedId()).map(id -> new TrackingCode(id, id));
+        } catch (IOException damaged) { // composing the email reports that
+            return Optional.empty();
+        }
     }
 }

@@ -41,8 +41,7 @@ final class MessagePipeline implements AutoCloseable {
 
     static final String FAILURE = "The email could not be composed or addressed. See the log.";
 
-    /** Log filters know this name. */
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.smtp.outbox.SmtpMailGateway");
+    private static final Logger log = LoggerFactory.getLogger(MessagePipeline.class);
 
     /** Adds headers before the message is signed. */
     interface ExtraHeaders {
@@ -51,7 +50,7 @@ final class MessagePipeline implements AutoCloseable {
 
     /** Takes the finished message. */
     interface Destination<T> {
-        T take(AddressedMessage message) throws IOException, MessagingException;
+        T take(ComposedMessage message) throws IOException, MessagingException;
     }
 
     /** Which attempts to send an email must have the same bytes. See {@link RepeatableMessage}. */
@@ -65,7 +64,7 @@ final class MessagePipeline implements AutoCloseable {
 
     private final Composer composer;
     private final @Nullable EmailAddress sender;
-    private final SmtpOptions options;
+    private final MessageOptions options;
     private final boolean isRepeatable;
     private final boolean sharesIds;
     private final boolean keepsEncoding;
@@ -79,11 +78,11 @@ final class MessagePipeline implements AutoCloseable {
     @SuppressWarnings("ThreadLocalUsage") // It is removed after each email.
     private final ThreadLocal<Transfer<?>> current = new ThreadLocal<>();
 
-    /** @param sharesIds whether the siblings of a message have one Message-ID; see {@link CombinedSends#sharedCodeOf} */
+    /** @param sharesIds whether the siblings of a message have one Message-ID; see {@link MessageHeaders#sharedCodeOf} */
     MessagePipeline(
             Composer composer,
             @Nullable EmailAddress sender,
-            SmtpOptions options,
+            MessageOptions options,
             Repeatability repeatability,
             boolean sharesIds) {
         this.sharesIds = sharesIds;
@@ -232,7 +231,7 @@ final class MessagePipeline implements AutoCloseable {
         void finish(MimeMessage message) throws IOException, MessagingException {
             if (!hasFixedId) { // a generated id would change with each attempt
                 String domain = (sender == null ? MessageHeaders.from(message) : sender).domain();
-                Optional<TrackingCode> shared = sharesIds ? CombinedSends.sharedCodeOf(mail) : Optional.empty();
+                Optional<TrackingCode> shared = sharesIds ? MessageHeaders.sharedCodeOf(mail) : Optional.empty();
                 message.setHeader(
                         "Message-ID",
                         shared.map(code -> "<" + code.text() + "@" + domain + ">")
@@ -244,7 +243,7 @@ final class MessagePipeline implements AutoCloseable {
             headers.addTo(message);
             MimeMessage complete = MessageHeaders.complete(message, mail, sender, options, composer);
             isHandedOver = true;
-            result = destination.take(new AddressedMessage(complete, recipient, envelope));
+            result = destination.take(new ComposedMessage(complete, recipient, envelope));
         }
     }
 

@@ -25,7 +25,7 @@ public final class MessageWriter {
     private final MessagePipeline messages;
 
     /** @param sender the default sender, or null if every message has its own */
-    public MessageWriter(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
+    public MessageWriter(Composer composer, @Nullable EmailAddress sender, MessageOptions options) {
         this(new MessagePipeline(composer, sender, options, Repeatability.ACROSS_RELEASES, false));
     }
 
@@ -34,13 +34,13 @@ public final class MessageWriter {
     }
 
     /** Returns a writer whose messages have a Date header, and so may differ between attempts. */
-    public static MessageWriter withDates(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
+    public static MessageWriter withDates(Composer composer, @Nullable EmailAddress sender, MessageOptions options) {
         return new MessageWriter(new MessagePipeline(composer, sender, options, Repeatability.NONE, false));
     }
 
     /** Returns a writer for a provider that does not compare attempts, so that each text gets the encoding that suits it. */
     public static MessageWriter withoutIdempotencyKey(
-            Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
+            Composer composer, @Nullable EmailAddress sender, MessageOptions options) {
         return new MessageWriter(new MessagePipeline(composer, sender, options, Repeatability.WITHIN_RELEASE, false));
     }
 
@@ -50,7 +50,7 @@ public final class MessageWriter {
      * @throws IOException if the email cannot be composed or read; the cause is logged
      */
     public <T> T write(Mail mail, Reader<T> reader) throws IOException {
-        return messages.run(mail, message -> {}, addressed -> read(addressed.message(), reader))
+        return messages.run(mail, message -> {}, composed -> read(composed.message(), reader))
                 .orElseThrow(() -> new IOException(MessagePipeline.FAILURE));
     }
 

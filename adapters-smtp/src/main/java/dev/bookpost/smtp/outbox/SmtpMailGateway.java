@@ -42,7 +42,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         this.relay = relay;
         combines = options.combinedRecipients() && provider.takesCombinedRecipients();
         Repeatability repeatability = provider.needsRepeatableMessages() ? Repeatability.ACROSS_RELEASES : Repeatability.NONE;
-        messages = new MessagePipeline(composer, sender, options, repeatability, combines);
+        messages = new MessagePipeline(composer, sender, options.messages(), repeatability, combines);
         connections = new SmtpConnectionPool(
                 relay, sender, deadline, options, provider, new Pipelining(options.pipelining(), nanoTime), nanoTime);
         combined = new CombinedSends(messages, connections);
@@ -63,7 +63,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         SendOutcome outcome = messages.run(
                         request.mail(),
                         message -> provider.addHeaders(message, request),
-                        message -> provider.send(message, request, connections))
+                        message -> provider.send(new AddressedMessage(message, null), request, connections))
                 .orElseGet(() -> new Unsendable(new Reply(0, MessagePipeline.FAILURE)));
         combined.onSingleSend();
         SendReceipt receipt = provider.receiptFor(outcome, relay);

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param finalReplyTimeout how long to wait for the reply to a complete message; zero applies the send deadline
  * @param envelopeFrom where bounces go, if not to the sender
- * @param replyTo used for messages that have no Reply-To of their own. An application's email gets it only if it is
- *     from the gateway's sender and the two addresses differ
+ * @param replyTo see {@link MessageOptions}
  * @param tls used instead of the JVM's trusted certificates
  * @param oauth used instead of a password
  * @param pipelining whether MAIL, RCPT and DATA are sent together, if the server offers that
@@ -34,6 +33,10 @@ public record SmtpOptions(
     /** Waits ten minutes for the final reply, as RFC 5321 recommends in section 4.5.3.2.6. */
     public static final SmtpOptions DEFAULT =
             new SmtpOptions(Duration.ofMinutes(10), null, null, null, null, List.of(), true, false);
+
+    public MessageOptions messages() {
+        return new MessageOptions(replyTo, dkimKeys);
+    }
 
     public SmtpOptions withFinalReplyTimeout(Duration finalReplyTimeout) {
         return new SmtpOptions(

@@ -106,7 +106,7 @@ class ApplicationEmailTest {
     @Test
     void composing_does_not_look_up_the_name_of_this_machine() {
         try (MessagePipeline pipeline =
-                new MessagePipeline(LIBRARY, Wire.SENDER, SmtpOptions.DEFAULT, Repeatability.NONE, false)) {
+                new MessagePipeline(LIBRARY, Wire.SENDER, MessageOptions.NONE, Repeatability.NONE, false)) {
             for (Mail mail : List.of(from(null), Wire.prebuilt("Subject: Hi\r\n\r\nHi\r\n"))) {
                 Session session = pipeline.run(
                                 mail,

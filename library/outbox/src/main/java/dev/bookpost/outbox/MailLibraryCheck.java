@@ -5,8 +5,8 @@ import dev.bookpost.domain.outbox.internal.providers.TestEmail;
 import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
 import dev.bookpost.domain.outbox.internal.runtime.IncompatibleLibraryError;
 import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.MessageOptions;
 import dev.bookpost.smtp.outbox.MessageWriter;
-import dev.bookpost.smtp.outbox.SmtpOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +44,7 @@ final class MailLibraryCheck {
     }
 
     private static void compose(List<Mail> samples) {
-        MessageWriter writer = MessageWriter.withDates(new MessageComposer(null, null), null, SmtpOptions.DEFAULT);
+        MessageWriter writer = MessageWriter.withDates(new MessageComposer(null, null), null, MessageOptions.NONE);
         try {
             for (Mail sample : samples) {
                 writer.write(sample, bytes -> bytes.length);

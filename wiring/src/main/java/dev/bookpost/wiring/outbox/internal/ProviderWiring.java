@@ -240,6 +240,8 @@ public final class ProviderWiring {
 
     private MailGateway openCapture() {
         return new CaptureGateway(
-                MessageWriter.withDates(composer, sender, choice.options()), Objects.requireNonNull(captures), cipher);
+                MessageWriter.withDates(composer, sender, choice.options().messages()),
+                Objects.requireNonNull(captures),
+                cipher);
     }
 }

@@ -8,15 +8,15 @@ import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
 import dev.bookpost.domain.outbox.internal.providers.ComposedEmails.UnsendableException;
 import dev.bookpost.domain.outbox.internal.storage.Envelope;
 import dev.bookpost.smtp.outbox.Composer;
+import dev.bookpost.smtp.outbox.MessageOptions;
 import dev.bookpost.smtp.outbox.MessageWriter;
-import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.internal.Payloads;
 import dev.bookpost.smtp.outbox.internal.mime.HeaderText;
 import dev.bookpost.smtp.outbox.internal.mime.StoredMessage;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
-import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -30,14 +30,15 @@ final class MimeEmails implements ComposedEmails {
     private final MessageWriter unsigned;
     private final @Nullable EmailAddress envelopeFrom;
 
-    MimeEmails(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
+    MimeEmails(
+            Composer composer,
+            @Nullable EmailAddress sender,
+            MessageOptions options,
+            @Nullable EmailAddress envelopeFrom) {
         // SES, the only API that takes MIME, delivers the message in the encoding that it was given.
         signed = MessageWriter.withoutIdempotencyKey(composer, sender, options);
-        unsigned = new MessageWriter(
-                composer,
-                sender,
-                SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO).withReplyTo(options.replyTo()));
-        envelopeFrom = options.envelopeFrom();
+        unsigned = new MessageWriter(composer, sender, new MessageOptions(options.replyTo(), List.of()));
+        this.envelopeFrom = envelopeFrom;
     }
 
     @Override

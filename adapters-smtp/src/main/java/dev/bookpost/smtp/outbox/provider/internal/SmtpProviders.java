@@ -63,7 +63,7 @@ public final class SmtpProviders {
 
     /** Returns the emails for a provider's API. It holds nothing that needs closing. */
     public static ComposedEmails emails(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
-        return new MimeEmails(composer, sender, options);
+        return new MimeEmails(composer, sender, options.messages(), options.envelopeFrom());
     }
 
     private static SmtpProvider providerOf(ProviderUrl url) {
