@@ -47,4 +47,29 @@
     <dependency><groupId>org.liquibase</groupId><artifactId>liquibase-core</artifactId><version>4.29.2</version></dependency>
     <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>5.23.0</version></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <!-- The version in the Quarkus example, and a later one that ends a connection differently. -->
+          <execution>
+            <id>agroal-versions</id>
+            <phase>process-test-classes</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>3.2.1</version></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>3.2.1</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/lib-agroal</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -3,10 +3,9 @@ package dev.bookpost.persistence.jdbc.internal;
 import dev.bookpost.domain.outbox.internal.runtime.WriteFailure;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
-import java.sql.Statement;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -32,7 +31,7 @@ public final class ReadOnlyConnections {
 
     /**
      * Runs work that changes nothing if it throws. After a read-only refusal, the connection is given up and the work runs on the next one,
-     * as far as the {@link EvictionBudget} of the data source allows.
+     * if it belongs to a {@link TestedPool} and as far as the {@link EvictionBudget} of the data source allows.
      */
     public static <T extends @Nullable Object> T retryingOnAnother(
             DataSource dataSource, Lender<T> lender, OwnConnections.Work<T> work) throws SQLException {
@@ -43,10 +42,7 @@ public final class ReadOnlyConnections {
                     try {
                         return work.run(connection);
                     } catch (SQLException | RuntimeException e) {
-                        if (WriteFailure.Cause.isReadOnly(e)
-                                && !OwnConnections.isKeptForThread(connection)
-                                && budgetOf(dataSource).tryTake(givenUp.get())) {
-                            giveUp(connection);
+                        if (WriteFailure.Cause.isReadOnly(e) && tryGiveUp(dataSource, connection, givenUp.get())) {
                             givenUp.incrementAndGet();
                         }
                         throw e;
@@ -60,25 +56,20 @@ public final class ReadOnlyConnections {
         }
     }
 
+    private static boolean tryGiveUp(DataSource dataSource, Connection connection, int givenUpByCaller) {
+        if (OwnConnections.isKeptForThread(connection)) {
+            return false;
+        }
+        Optional<TestedPool.Loan> loan = TestedPool.loanOf(connection);
+        if (loan.isEmpty() || !budgetOf(dataSource).tryTake(givenUpByCaller)) {
+            return false;
+        }
+        loan.get().evict();
+        return true;
+    }
+
     private static EvictionBudget budgetOf(DataSource dataSource) {
         Object pool = Pools.behind(dataSource);
         return BUDGETS.computeIfAbsent(pool, unused -> new EvictionBudget(Pools.sizeOf(pool), System::nanoTime));
-    }
-
-    /** JDBC can end a connection, but cannot tell its pool. Most pools find out when a statement fails on it. */
-    private static void giveUp(Connection connection) {
-        try {
-            Pools.markIfTomcat(connection);
-            try {
-                connection.abort(Runnable::run);
-            } catch (SQLFeatureNotSupportedException byThePool) {
-                connection.unwrap(Connection.class).close();
-            }
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("select 1");
-            }
-        } catch (SQLException | RuntimeException expected) {
-            // The statement is meant to fail. The caller reports the refusal.
-        }
     }
 }

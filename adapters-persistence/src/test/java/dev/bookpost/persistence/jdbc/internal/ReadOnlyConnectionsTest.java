@@ -3,53 +3,73 @@ package dev.bookpost.persistence.jdbc.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.Proxy;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
 
 class ReadOnlyConnectionsTest {
 
-    /** A pool as the outbox finds it, by its getter. */
-    public interface SizedPool extends DataSource {
-        int getMaximumPoolSize();
-    }
+    private static final SQLException READ_ONLY =
+            new SQLException("cannot execute UPDATE in a read-only transaction", "25006");
 
-    private final DataSource pool = (DataSource) Proxy.newProxyInstance(
-            getClass().getClassLoader(),
-            new Class<?>[] {SizedPool.class},
-            (proxy, method, arguments) -> 3); // its size, and its hash code
+    /** The driver's connections on which the work has failed. */
+    private final Set<Connection> used = new HashSet<>();
 
-    private int aborted;
-
-    private final Connection connection = (Connection) Proxy.newProxyInstance(
-            getClass().getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) -> {
-                if (!method.getName().equals("abort")) {
-                    throw new SQLException("The connection is closed", "08003");
-                }
-                aborted++;
-                return null;
-            });
-
-    private void failWith(SQLException failure) {
-        assertThatThrownBy(() -> ReadOnlyConnections.retryingOnAnother(pool, work -> work.run(connection), borrowed -> {
+    private void failWith(DataSource source, ReadOnlyConnections.Lender<Object> lender, SQLException failure) {
+        assertThatThrownBy(() -> ReadOnlyConnections.retryingOnAnother(source, lender, borrowed -> {
+                    used.add(borrowed.unwrap(Connection.class));
                     throw failure;
                 }))
                 .isSameAs(failure);
     }
 
+    private int countEnded() throws SQLException {
+        int ended = 0;
+        for (Connection connection : used) {
+            ended += connection.isClosed() ? 1 : 0;
+        }
+        return ended;
+    }
+
     @Test
-    void only_a_read_only_refusal_costs_connections_and_at_most_those_of_one_pool() {
-        failWith(new SQLException("could not extend file", "53100"));
-        failWith(new SQLException("duplicate key", "23505"));
-        assertThat(aborted).isZero();
+    @Tag("slow")
+    void only_a_read_only_refusal_costs_connections_and_at_most_those_of_one_pool() throws SQLException {
+        try (HikariDataSource pool = Jdbc.pool(Sql.emptyDatabase().url(), 3)) {
+            ReadOnlyConnections.Lender<Object> lender = work -> {
+                try (Connection connection = pool.getConnection()) {
+                    return work.run(connection);
+                }
+            };
+            failWith(pool, lender, new SQLException("could not extend file", "53100"));
+            failWith(pool, lender, new SQLException("duplicate key", "23505"));
+            assertThat(countEnded()).isZero();
 
-        failWith(new SQLException("cannot execute UPDATE in a read-only transaction", "25006"));
+            failWith(pool, lender, READ_ONLY);
 
-        assertThat(aborted).isEqualTo(3);
+            assertThat(countEnded()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_connection_of_an_untested_pool_is_left_alone() throws SQLException {
+        PGSimpleDataSource database = new PGSimpleDataSource();
+        database.setUrl(Sql.emptyDatabase().url());
+        try (Connection only = database.getConnection()) {
+            failWith(database, work -> work.run(only), READ_ONLY);
+
+            assertThat(Jdbc.query(only, "select 1")).containsExactly("1");
+        }
     }
 
     @Test

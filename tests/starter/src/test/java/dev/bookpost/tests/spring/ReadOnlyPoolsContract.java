@@ -2,6 +2,7 @@ package dev.bookpost.tests.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Named.named;
 
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.JdbcMailOutbox;
@@ -18,13 +19,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -34,8 +35,8 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Each pool of {@link PoolsContract}, when it has connected to a database that was read-only. Those sessions stay read-only for as long as
- * they live. H2 cannot become read-only while it is open.
+ * Each pool whose connections the outbox replaces, when it has connected to a database that was read-only. Those sessions stay read-only
+ * for as long as they live. H2 cannot become read-only while it is open.
  */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -46,6 +47,37 @@ abstract class ReadOnlyPoolsContract {
     /** Applies to the sessions that begin afterwards. */
     abstract void setReadOnly(String url, boolean isReadOnly);
 
+    /** Opens a pool for a URL. */
+    interface Pool {
+        TestPool open(String url);
+    }
+
+    static List<Named<Pool>> pools() {
+        List<Named<Pool>> pools = new ArrayList<>();
+        for (PoolsContract.Kind kind : PoolsContract.Kind.values()) {
+            pools.add(named(kind.name(), url -> PoolsContract.open(kind, url)));
+        }
+        for (String version : List.of("3.0.1", "3.2.1")) {
+            pools.add(named("Agroal " + version, url -> TestPool.agroal(url, version, false)));
+            pools.add(named("Agroal " + version + " with a sorter", url -> TestPool.agroal(url, version, true)));
+        }
+        return pools;
+    }
+
+    /** A wrapper hides the class of the pool's connections, by which the outbox recognises the pool. */
+    static List<Named<Pool>> wrappedPools() {
+        return List.of(
+                named(
+                        "Agroal behind the lazy proxy",
+                        url -> TestPool.agroal(url, "3.0.1", false).behindLazyProxy()),
+                named("HikariCP behind a tracer", url -> TestPool.hikari(url).behindTracer()),
+                named("Druid behind a tracer", url -> TestPool.druid(url).behindTracer()),
+                named(
+                        "DBCP behind a tracer",
+                        url -> PoolsContract.open(PoolsContract.Kind.DBCP, url).behindTracer()),
+                named("Tomcat behind a tracer", url -> TestPool.tomcat(url).behindTracer()));
+    }
+
     /** An application that has queued one email, and has not begun to send. */
     private final class Application implements AutoCloseable {
         private final FakeGateway gateway = new FakeGateway();
@@ -53,8 +85,8 @@ abstract class ReadOnlyPoolsContract {
         private final TestPool pool;
         private final ConfigurableApplicationContext context;
 
-        Application(PoolsContract.Kind kind) {
-            pool = PoolsContract.open(kind, url);
+        Application(Pool kind) {
+            pool = kind.open(url);
             context = StarterContract.run(
                     pool.source(),
                     gateway,
@@ -110,8 +142,8 @@ abstract class ReadOnlyPoolsContract {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void sending_resumes_and_the_application_is_lent_no_dead_connection(PoolsContract.Kind kind) throws SQLException {
+    @MethodSource({"pools", "wrappedPools"})
+    void sending_resumes_and_the_application_is_lent_no_dead_connection(Pool kind) throws SQLException {
         try (Application application = new Application(kind)) {
             fillPoolWhileReadOnly(application);
 
@@ -124,8 +156,8 @@ abstract class ReadOnlyPoolsContract {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void an_email_is_queued_outside_a_transaction(PoolsContract.Kind kind) throws SQLException {
+    @MethodSource("pools")
+    void an_email_is_queued_outside_a_transaction(Pool kind) throws SQLException {
         try (Application application = new Application(kind)) {
             fillPoolWhileReadOnly(application);
 
@@ -138,7 +170,7 @@ abstract class ReadOnlyPoolsContract {
 
     @Test
     void a_connection_that_spring_keeps_for_the_calling_thread_stays_open() throws SQLException {
-        try (Application application = new Application(PoolsContract.Kind.HIKARI)) {
+        try (Application application = new Application(TestPool::hikari)) {
             DataSource aware = new TransactionAwareDataSourceProxy(application.pool.source());
             TransactionTemplate supports = new TransactionTemplate(new DataSourceTransactionManager(aware));
             supports.setPropagationBehavior(TransactionDefinition.PROPAGATION_SUPPORTS);
@@ -160,7 +192,7 @@ abstract class ReadOnlyPoolsContract {
     @Tag("setups")
     void sending_resumes_if_the_outbox_ran_while_the_database_was_read_only() throws SQLException {
         List<Application> applications =
-                Stream.of(PoolsContract.Kind.values()).map(Application::new).toList();
+                pools().stream().map(Named::getPayload).map(Application::new).toList();
         try {
             for (Application each : applications) {
                 setReadOnly(each.url, true);

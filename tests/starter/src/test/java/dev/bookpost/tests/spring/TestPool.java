@@ -8,12 +8,14 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import net.ttddyy.dsproxy.support.ProxyDataSourceBuilder;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.jdbc.DatabaseDriver;
@@ -120,14 +122,43 @@ record TestPool(
                 () -> pool.close(true));
     }
 
-    TestPool behindLazyProxy() {
+    /** Quarkus sets an exception sorter, which tells the pool that a connection is broken. Agroal has none by default. */
+    static TestPool agroal(String url, String version, boolean hasExceptionSorter) {
+        Map<String, String> settings = new HashMap<>(
+                Map.of("jdbcUrl", url, "maxSize", String.valueOf(SIZE), "acquisitionTimeout", WAIT.toString()));
+        if (hasExceptionSorter) {
+            String database = url.startsWith("jdbc:postgresql") ? "PostgreSQL" : "MySQL";
+            settings.put("exceptionSorter", "io.agroal.api.exceptionsorter." + database + "ExceptionSorter");
+        }
+        DataSource pool = AgroalVersions.open(version, settings);
         return new TestPool(
-                new LazyConnectionDataSourceProxy(source),
-                settings,
-                inUse,
-                reclaimAfterSeconds,
-                validateOnBorrow,
-                closer);
+                pool,
+                () -> {
+                    throw new UnsupportedOperationException();
+                },
+                () -> {
+                    throw new UnsupportedOperationException();
+                },
+                seconds -> {
+                    throw new UnsupportedOperationException();
+                },
+                () -> {
+                    throw new UnsupportedOperationException();
+                },
+                (AutoCloseable) pool);
+    }
+
+    TestPool behindLazyProxy() {
+        return behind(new LazyConnectionDataSourceProxy(source));
+    }
+
+    /** A tracer wraps each connection and each statement. */
+    TestPool behindTracer() {
+        return behind(ProxyDataSourceBuilder.create(source).build());
+    }
+
+    private TestPool behind(DataSource wrapper) {
+        return new TestPool(wrapper, settings, inUse, reclaimAfterSeconds, validateOnBorrow, closer);
     }
 
     @Override
