@@ -118,7 +118,7 @@ public abstract class MigrationScriptContract {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 4, 9, 10, CURRENT})
+    @ValueSource(ints = {0, 4, 9, 10, 12, CURRENT})
     void the_script_for_an_empty_database_is_a_flyway_migration_for_any(int format) throws Exception {
         assertSuits(
                 0,
@@ -127,7 +127,7 @@ public abstract class MigrationScriptContract {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 4, 9, 10, CURRENT})
+    @ValueSource(ints = {0, 4, 9, 10, 12, CURRENT})
     void the_script_for_an_empty_database_is_a_liquibase_change_for_any(int format) throws Exception {
         assertSuits(0, format, ScriptDatabase::applyWithLiquibase);
     }

@@ -109,7 +109,7 @@ class MysqlDumpTest {
 
         @Override
         Stream<Named<Callable<String>>> olderFormats() {
-            return IntStream.rangeClosed(4, 11)
+            return IntStream.rangeClosed(4, 12)
                     .mapToObj(format -> Named.of("format " + format, () -> withoutEarlierRestore(format)));
         }
 

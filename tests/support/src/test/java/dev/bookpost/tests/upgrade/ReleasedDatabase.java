@@ -31,8 +31,9 @@ public enum ReleasedDatabase {
     FORMAT_8("format-8", "2027-01-01"),
     FORMAT_9("format-9", "2027-01-02"),
     FORMAT_10("format-10", "2027-01-03"),
-    /** Nothing in format 11 ages before 2037, so load it and its library's tables with {@link #loadUnshifted}. */
+    /** From format 11 on, nothing ages before the end of 2036, so load these and their library's tables with {@link #loadUnshifted}. */
     FORMAT_11("format-11", "2027-01-04"),
+    FORMAT_12("format-12", "2027-01-05"),
     /** The {@code bookpost} schema of an application that uses the library of 0.3. */
     LIBRARY_3("library-3", "2026-12-25"),
     LIBRARY_4("format-4-library-postgresql", "2026-12-26"),
@@ -42,7 +43,8 @@ public enum ReleasedDatabase {
     LIBRARY_8("format-8-library-postgresql", "2027-01-01"),
     LIBRARY_9("format-9-library-postgresql", "2027-01-02"),
     LIBRARY_10("format-10-library-postgresql", "2027-01-03"),
-    LIBRARY_11("format-11-library-postgresql", "2027-01-04");
+    LIBRARY_11("format-11-library-postgresql", "2027-01-04"),
+    LIBRARY_12("format-12-library-postgresql", "2027-01-05");
 
     private static final Pattern DATE = Pattern.compile("20\\d\\d-\\d\\d-\\d\\d(?=[ T]\\d\\d:|['\"])");
 

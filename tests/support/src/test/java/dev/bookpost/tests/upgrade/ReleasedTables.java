@@ -57,7 +57,7 @@ public final class ReleasedTables {
         return withShiftedTimes(format, url);
     }
 
-    /** Nothing in format 11 ages before 2037. */
+    /** From format 11 on, nothing ages before the end of 2036. */
     private static String withShiftedTimes(int format, String url) {
         if (format < 11) {
             shiftTimes(new Sql(url), AGE);

@@ -34,7 +34,8 @@ class ReleasedBackupTest {
         "FORMAT_8, format-8-backup.gz",
         "FORMAT_9, format-9-backup.gz",
         "FORMAT_10, format-10-backup.gz",
-        "FORMAT_11, format-11-backup.gz"
+        "FORMAT_11, format-11-backup.gz",
+        "FORMAT_12, format-12-backup.gz"
     })
     void a_released_backup_restores_to_the_same_data_as_an_upgrade(ReleasedDatabase release, String file)
             throws IOException {
@@ -83,7 +84,18 @@ class ReleasedBackupTest {
                     .hasSameElementsAs(
                             ReleasedLosses.idsOf(release.expectations().findParents("setAside")));
         }
-        String recipient = release == ReleasedDatabase.FORMAT_11 ? "kim@example.test" : "shop@example.test";
+        if (release == ReleasedDatabase.FORMAT_12) {
+            JsonNode emails = release.expectations().path("emails");
+            assertThat(restored.column("select provider_id from email_delivery where provider_id is not null"))
+                    .containsExactlyInAnyOrderElementsOf(emails.findValuesAsText("providerId"));
+            assertThat(restored.column("select email_id from email_bounce where listed"))
+                    .hasSameElementsAs(ReleasedLosses.idsOf(emails.findParents("listed")));
+        }
+        String recipient = switch (release) {
+            case FORMAT_11 -> "kim@example.test";
+            case FORMAT_12 -> "ned@example.test";
+            default -> "shop@example.test";
+        };
         String key = release.expectations().path("secretKey").asText();
         // The dates in the file are fixed. This email has no expiry, so it is sent in any year.
         try (TestService service = new TestService(restored.url(), 4, settings -> settings.secretKey = key)) {

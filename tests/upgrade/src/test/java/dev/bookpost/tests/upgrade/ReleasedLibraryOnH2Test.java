@@ -32,15 +32,38 @@ class ReleasedLibraryOnH2Test {
     }
 
     @Nested
-    class Format11 extends Format11LibraryContract {
+    class Format11 extends Format11Contract {
         @Override
         String load() throws IOException {
             return ReleasedTables.loadH2File(11, folder);
         }
 
         @Override
+        ReleasedHost start() throws IOException {
+            return new LibraryHost(database.url(), 11);
+        }
+
+        @Override
         JsonNode expectedEmails() throws IOException {
             return ReleasedLibraryFixture.fixture("format-11-library-h2");
+        }
+    }
+
+    @Nested
+    class Format12 extends Format12Contract {
+        @Override
+        String load() throws IOException {
+            return ReleasedTables.loadH2File(12, folder);
+        }
+
+        @Override
+        ReleasedHost start() throws IOException {
+            return new LibraryHost(database.url(), 12);
+        }
+
+        @Override
+        JsonNode expectedEmails() throws IOException {
+            return ReleasedLibraryFixture.fixture("format-12-library-h2");
         }
     }
 }

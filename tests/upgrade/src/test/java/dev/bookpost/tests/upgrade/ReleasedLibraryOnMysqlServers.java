@@ -31,15 +31,43 @@ abstract class ReleasedLibraryOnMysqlServers {
     }
 
     @Nested
-    class Format11 extends Format11LibraryContract {
+    class Format11 extends Format11Contract {
         @Override
         String load() throws SQLException {
             return ReleasedTables.loadMariaDbDump(11, server().createDatabase());
         }
 
         @Override
+        ReleasedHost start() throws IOException {
+            return new LibraryHost(database.url(), 11);
+        }
+
+        @Override
         JsonNode expectedEmails() throws IOException {
             return ReleasedLibraryFixture.fixture("format-11-library").path("mariadb");
+        }
+
+        @Test
+        void a_dump_of_a_running_outbox_sets_the_queued_emails_aside_too() throws IOException {
+            assertDumpOfRunningOutboxIsRecognised();
+        }
+    }
+
+    @Nested
+    class Format12 extends Format12Contract {
+        @Override
+        String load() throws SQLException {
+            return ReleasedTables.loadMariaDbDump(12, server().createDatabase());
+        }
+
+        @Override
+        ReleasedHost start() throws IOException {
+            return new LibraryHost(database.url(), 12);
+        }
+
+        @Override
+        JsonNode expectedEmails() throws IOException {
+            return ReleasedLibraryFixture.fixture("format-12-library").path("mariadb");
         }
 
         @Test

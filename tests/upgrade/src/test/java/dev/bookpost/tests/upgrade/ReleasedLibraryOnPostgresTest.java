@@ -28,15 +28,43 @@ class ReleasedLibraryOnPostgresTest {
     }
 
     @Nested
-    class Format11 extends Format11LibraryContract {
+    class Format11 extends Format11Contract {
         @Override
         String load() {
             return ReleasedDatabase.LIBRARY_11.loadUnshifted().url();
         }
 
         @Override
+        ReleasedHost start() throws IOException {
+            return new LibraryHost(database.url(), 11);
+        }
+
+        @Override
         JsonNode expectedEmails() throws IOException {
             return ReleasedLibraryFixture.fixture("format-11-library").path("postgresql");
+        }
+
+        @Test
+        void a_dump_of_a_running_outbox_sets_the_queued_emails_aside_too() throws IOException {
+            assertDumpOfRunningOutboxIsRecognised();
+        }
+    }
+
+    @Nested
+    class Format12 extends Format12Contract {
+        @Override
+        String load() {
+            return ReleasedDatabase.LIBRARY_12.loadUnshifted().url();
+        }
+
+        @Override
+        ReleasedHost start() throws IOException {
+            return new LibraryHost(database.url(), 12);
+        }
+
+        @Override
+        JsonNode expectedEmails() throws IOException {
+            return ReleasedLibraryFixture.fixture("format-12-library").path("postgresql");
         }
 
         @Test
