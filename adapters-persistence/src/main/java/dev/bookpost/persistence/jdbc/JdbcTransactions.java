@@ -1,6 +1,5 @@
 package dev.bookpost.persistence.jdbc;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -113,7 +112,6 @@ public final class JdbcTransactions {
     }
 
     /** Runs one such transaction on this connection, without jOOQ. The first statement is sent together with the settings. */
-    @Internal
     public void execute(Connection connection, String first, String... others) throws SQLException {
         try (OpenTransaction transaction = new OpenTransaction(connection)) {
             transaction.execute(String.join("; ", settings) + "; " + first);

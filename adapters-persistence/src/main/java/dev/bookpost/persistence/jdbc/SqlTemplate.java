@@ -2,7 +2,6 @@ package dev.bookpost.persistence.jdbc;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -111,7 +110,6 @@ public final class SqlTemplate {
      * Runs queries of one transaction in a single round trip, and passes their rows to {@link Call#onRow}. They run in order, and
      * each sees what was committed while the one before it waited for a lock.
      */
-    @Internal
     public static void fetchTogether(List<Call> queries) {
         String sql = queries.stream().map(query -> query.current.sql()).collect(Collectors.joining("; "));
         run(sql, queries, statement -> {
@@ -139,7 +137,6 @@ public final class SqlTemplate {
         }
 
         /** Says what {@link SqlTemplate#fetchTogether} does with each row. The handler must not keep the row. */
-        @Internal
         public Call onRow(Consumer<ResultRow> handler) {
             rowHandler = handler;
             return this;
@@ -169,7 +166,6 @@ public final class SqlTemplate {
          * anything else comes next, such as a jOOQ query or the commit, it is sent alone just before that. Statements keep their
          * order, but this one's error is thrown by the later call. In a caller's own transaction, it is sent at once.
          */
-        @Internal
         public void sendWithNext() {
             TransactionConnection.of(db).ifPresentOrElse(connection -> connection.defer(this), this::sendAlone);
         }
