@@ -90,6 +90,9 @@ public final class Restore {
             transaction.execute(Scripts.read("db/restore/bookpost.sql"));
             transaction.execute(Scripts.read("db/restore/studio.sql"));
         }
+        if (parts.contains(SchemaPart.SAMPLE)) {
+            SchemaPart.SAMPLE.migrate(transaction);
+        }
         transaction.execute("analyze " + Catalog.quoted(catalog.dataTables()));
         String uncertain = transaction
                 .query("select count(*) from email_outbox where uncertain and not dead")

@@ -31,13 +31,9 @@ public final class Migrator {
 
     private Migrator() {}
 
-    /**
-     * Creates or upgrades only the outbox, in a schema of its own. The schema is created if it is missing. Logs a warning
-     * if default privileges let other roles use it.
-     */
+    /** Creates or upgrades only the outbox, in a schema of its own. The schema is created if it is missing. */
     public static void migrateOutbox(DataSource database, String schema) {
         migrateInSchema(database, schema, SchemaPart.OUTBOX);
-        warnAboutOtherRoles(database, schema);
     }
 
     /** Lets the role of {@code user} read and write the outbox's tables, but no others in their schema. */
@@ -49,7 +45,7 @@ public final class Migrator {
             }
             transaction.execute("set local search_path = " + MaintenanceTransaction.quote(schema));
             transaction.execute("grant usage on schema " + MaintenanceTransaction.quote(schema) + " to " + role);
-            for (String name : UnintendedGrants.ourNames(transaction, SchemaPart.OUTBOX)) {
+            for (String name : SchemaPart.OUTBOX.tables(transaction)) {
                 if (transaction.exists("select where to_regclass(?) is not null", name)) {
                     transaction.execute("grant select, insert, update, delete on " + name + " to " + role);
                 }
@@ -57,15 +53,8 @@ public final class Migrator {
         });
     }
 
-    /**
-     * Logs a warning for each role that can use Bookpost's tables through default privileges, with the fix.
-     *
-     * @param database connects as the role that the application runs as
-     * @param schema null for the default schema
-     */
-    public static void warnAboutOtherRoles(DataSource database, @Nullable String schema) {
-        UnintendedGrants.warn(database, schema);
-    }
+    /** Does nothing. Delete it together with its calls in {@code OutboxDatabase} and {@code DatabaseSettings}. */
+    public static void warnAboutOtherRoles(DataSource database, @Nullable String schema) {}
 
     /** Applies one part of the migrations to the given schema, which is created if it is missing. */
     public static void migrateInSchema(DataSource database, String schema, SchemaPart part) {

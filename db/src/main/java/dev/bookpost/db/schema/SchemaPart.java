@@ -3,8 +3,11 @@ package dev.bookpost.db.schema;
 import dev.bookpost.db.schema.internal.MigrationFolder;
 import dev.bookpost.db.schema.internal.PostgresMigrations;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.jspecify.annotations.NullMarked;
@@ -20,6 +23,9 @@ public enum SchemaPart {
     OUTBOX,
     BOOKPOST,
     SAMPLE;
+
+    private static final Pattern CREATED =
+            Pattern.compile("(?im)^create (?:or replace |unlogged )?(?:table|view) (?:if not exists )?(\\w+)");
 
     /** Returns the name of the folder under {@code db/}. */
     public String folder() {
@@ -38,6 +44,18 @@ public enum SchemaPart {
         }
         String sql = "select version from %s where success and version <> '0' order by installed_rank desc";
         return transaction.query(sql.formatted(historyTable())).stream().findFirst();
+    }
+
+    /** Returns this part's tables and views. The names come from its migrations, because the schema may also hold other tables. */
+    List<String> tables(MaintenanceTransaction transaction) throws SQLException {
+        List<String> names = new ArrayList<>(List.of(historyTable()));
+        for (String file : transaction.query("select script from " + historyTable() + " where type = 'SQL'")) {
+            String resource = "db/" + folder() + "/" + file;
+            if (Scripts.class.getResource("/" + resource) != null) { // A newer release may have added it.
+                CREATED.matcher(Scripts.read(resource)).results().forEach(found -> names.add(found.group(1)));
+            }
+        }
+        return names;
     }
 
     /** Returns whether this release includes the migration with the given version. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum MigrationFolder {
-    POSTGRESQL("db/outbox", 21),
+    POSTGRESQL("db/outbox", 22),
     MYSQL("db/mysql/outbox", 13),
     H2("db/h2/outbox", 13);
 

@@ -1,0 +1,2 @@
+-- The sample's history table is created after the studio's migrations have run.
+call outbox_revoke_public_access('flyway_sample');
