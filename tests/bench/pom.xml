@@ -13,10 +13,6 @@
       <groupId>dev.bookpost</groupId><artifactId>bookpost-outbox</artifactId><version>${project.version}</version><classifier>unshaded</classifier>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency>
-      <groupId>dev.bookpost</groupId><artifactId>bookpost-outbox-testkit</artifactId><version>${project.version}</version>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <!-- Only for a local MySQL server and its sample rows. -->
     <dependency>
       <groupId>dev.bookpost</groupId><artifactId>tests-support</artifactId>

@@ -1,5 +1,5 @@
-@import dev.bookpost.domain.outbox.OperatorRepository.Change
+@import dev.bookpost.domain.outbox.LogEntry
 @import dev.bookpost.http.outbox.internal.visit.Words
 @param Words words
-@param Change act
-${words.text(words.firstKey("act." + act.kind(), "act.other"), act.mails(), act.operator().isEmpty() ? words.text("act.nobody") : act.operator())}
+@param LogEntry act
+${words.text(words.firstKey("act." + act.kind(), "act.other"), act.emails(), act.operator().isEmpty() ? words.text("act.nobody") : act.operator())}

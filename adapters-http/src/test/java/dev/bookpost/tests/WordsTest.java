@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
@@ -53,7 +54,7 @@ class WordsTest {
         Stream<String> keys = Stream.of(
                         keys("refusal.%s", Refusal.Code.values()), keys("reason.%s", Reason.values()),
                         keys("flow.%s", MailFlow.values()), keys("relay.%s", RelayCheck.Finding.values()),
-                        keys("act.%s", OperatorRepository.Act.Kind.values()), keys("objection.%s", OperatorRepository.Objection.values()),
+                        keys("act.%s", LoggedAction.values()), keys("objection.%s", OperatorRepository.Objection.values()),
                         keys("objection.%s.one", OperatorRepository.Objection.values()),
                         keys("objection.%s.many", OperatorRepository.Objection.values()), keys("inbox.%s", Fault.values()),
                         keys("resend.refusal.%s", ResendRefusal.values()))

@@ -5,19 +5,13 @@ import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.InvalidCursorException;
-import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
-import dev.bookpost.persistence.outbox.ClaimCursor;
-import dev.bookpost.persistence.outbox.JooqAlertRepository;
 import dev.bookpost.persistence.outbox.JooqBounceRepository;
 import dev.bookpost.persistence.outbox.JooqOutbox;
-import dev.bookpost.persistence.outbox.JooqOutboxRepository;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,7 +20,6 @@ import javax.sql.DataSource;
 import org.jooq.DSLContext;
 import org.jooq.exception.DataAccessException;
 import org.jooq.exception.DataException;
-import org.jooq.exception.IntegrityConstraintViolationException;
 import org.jooq.impl.DSL;
 
 /**
@@ -74,23 +67,8 @@ public record Database(DataSource dataSource, String schema) {
         };
     }
 
-    public OutboxTransactions outboxTransactions() {
-        ClaimCursor cursor = new ClaimCursor();
-        JdbcTransactions transactions = JdbcTransactions.forDispatcher(dataSource, schema);
-        return new OutboxTransactions() {
-            @Override
-            public <R> R call(Function<OutboxRepository, R> work) {
-                return transactions.call(db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of())));
-            }
-        };
-    }
-
     public BounceRepository bounces() {
         return new JooqBounceRepository(new JdbcTransactions(dataSource, schema));
-    }
-
-    public AlertRepository alerts() {
-        return new JooqAlertRepository(new JdbcTransactions(dataSource, schema));
     }
 
     /** Returns whether the database accepts writes. A standby does not, even though it answers queries. */
@@ -105,15 +83,6 @@ public record Database(DataSource dataSource, String schema) {
     }
 
     private <R> R inTransaction(Function<DSLContext, R> work) {
-        JdbcTransactions transactions = new JdbcTransactions(dataSource, schema);
-        try {
-            return transactions.call(work);
-        } catch (IntegrityConstraintViolationException e) {
-            if (!e.getMessage().contains("booking_pkey")) {
-                throw e;
-            }
-            // Release 0.8 does not lock an idempotency key, so it can insert the same id first. A second run finds that booking.
-            return transactions.call(work);
-        }
+        return new JdbcTransactions(dataSource, schema).call(work);
     }
 }

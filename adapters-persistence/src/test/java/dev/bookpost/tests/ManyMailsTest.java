@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
-import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.persistence.outbox.JooqOperatorRepository;
 import java.time.Duration;
@@ -77,20 +77,20 @@ class ManyMailsTest {
     private static Map<String, Consumer<OperatorRepository>> looks() {
         Instant yesterday = Instant.now().minus(1, ChronoUnit.DAYS);
         Set<MailState> dead = Set.of(MailState.DEAD);
-        Filter any = new Filter(null, null, null, null);
-        Filter to = new Filter(null, List.of("77"), null, yesterday);
-        Filter never = new Filter("booking-reminder", null, null, null);
+        EmailQuery any = EmailQuery.ANY;
+        EmailQuery to = any.to(List.of("77")).enqueuedSince(yesterday);
+        EmailQuery never = any.ofKind("booking-reminder");
         Map<String, Consumer<OperatorRepository>> looks = new LinkedHashMap<>();
         looks.put("overview", desk -> desk.overview(yesterday));
         looks.put("statistics", OperatorRepository::stats);
-        looks.put("newest", desk -> desk.list(null, any, PAGE));
-        looks.put("dead", desk -> desk.list(dead, any, PAGE));
-        looks.put("by recipient", desk -> desk.list(null, to, PAGE));
-        looks.put("none", desk -> desk.list(dead, never, PAGE));
-        looks.put("number of all", desk -> desk.count(null, any, OperatorRepository.MOST_COUNTED));
-        looks.put("number of none", desk -> desk.count(dead, never, OperatorRepository.MOST_COUNTED));
+        looks.put("newest", desk -> desk.search(any, PAGE));
+        looks.put("dead", desk -> desk.search(any.in(dead), PAGE));
+        looks.put("by recipient", desk -> desk.search(to, PAGE));
+        looks.put("none", desk -> desk.search(never.in(dead), PAGE));
+        looks.put("number of all", desk -> desk.count(any, OperatorRepository.MOST_COUNTED));
+        looks.put("number of none", desk -> desk.count(never.in(dead), OperatorRepository.MOST_COUNTED));
         looks.put("what sending again would do", desk -> desk.findDead(
-                new DeadFilter(any, null, Reason.REFUSED, null), 0, OperatorRepository.MOST_COUNTED));
+                new DeadFilter(any.withReason(Reason.REFUSED), null), 0, OperatorRepository.MOST_COUNTED));
         return looks;
     }
 

@@ -8,12 +8,12 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.desk.internal.StudioResends;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
-import dev.bookpost.application.outbox.internal.RuntimeHealth;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
 import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.application.outbox.internal.RuntimeHealth;
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
-import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.application.outbox.internal.console.OwnProcess;
+import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Passwords;
@@ -64,18 +64,10 @@ public final class Bookpost implements AutoCloseable {
 
     /** @param gateway sends the emails in place of the SMTP adapter, unless it is null. The caller closes it. */
     public Bookpost(Settings settings, Inbox inbox, MailGateway gateway) {
-        this(settings, inbox, gateway, null);
+        this(settings, inbox, gateway, Clock.systemUTC(), new Argon2Passwords());
     }
 
-    /**
-     * @param store serves claims, retention, statistics and alerts in place of the PostgreSQL adapter, unless it is
-     *     null. Bookings still write their emails to {@code email_outbox}, in their own transactions.
-     */
-    public Bookpost(Settings settings, Inbox inbox, MailGateway gateway, OutboxStore store) {
-        this(settings, inbox, gateway, store, Clock.systemUTC(), new Argon2Passwords());
-    }
-
-    Bookpost(Settings settings, Inbox inbox, MailGateway gateway, OutboxStore store, Clock time, Passwords passwords) {
+    Bookpost(Settings settings, Inbox inbox, MailGateway gateway, Clock time, Passwords passwords) {
         // PostgreSQL keeps microseconds; more would make an answer differ from what is read later.
         Clock clock = Clock.tick(time, Duration.ofNanos(1_000));
         boolean outboxOnly = settings.outboxSchema != null
@@ -92,7 +84,7 @@ public final class Bookpost implements AutoCloseable {
 
         AtomicReference<byte[]> logo = new AtomicReference<>();
         BookpostComposer composer = composer(settings, logo::get);
-        OutboxStore storage = store == null ? new JooqOutboxStore(pool, database.schema()) : store;
+        OutboxStore storage = new JooqOutboxStore(pool, database.schema());
         OutboxWiring wiring = new OutboxWiring(settings, gateway, running);
         RestoreCheck restores = wiring.checkForRestore(database, storage);
         OutboxRuntime outbox = new OutboxRuntime(wiring.options(), storage, clock, StudioResends.KEPT_KINDS, restores);

@@ -6,8 +6,8 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.console.OwnProcess;
 import dev.bookpost.application.outbox.internal.operations.Operations;
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.console.internal.ConsoleRoutes;
@@ -82,7 +82,7 @@ final class ConsoleSettings {
     }
 
     HttpExtension routes(
-            DeskTransactions desk,
+            OperatorTransactions desk,
             MailPreview previews,
             RelayCheck testEmails,
             Runnable afterChange,

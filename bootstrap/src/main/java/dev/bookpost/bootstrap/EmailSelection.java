@@ -1,10 +1,10 @@
 package dev.bookpost.bootstrap;
 
 import dev.bookpost.bootstrap.legacy.LegacyValues;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
-import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.Reason;
 import java.time.Instant;
 import java.util.List;
@@ -76,12 +76,12 @@ final class EmailSelection {
         // Emails that die while the operator is being asked were not counted, so they must be left alone.
         Instant now = desk.now();
         Instant before = deadBefore != null && deadBefore.isBefore(now) ? deadBefore : now;
-        DeadFilter matching = new DeadFilter(new Filter(kind, null, null, null), null, reason, before);
+        DeadFilter matching = new DeadFilter(EmailQuery.ANY.ofKind(kind).withReason(reason), before);
         if (limit == null) {
             return matching;
         }
         List<UUID> oldest =
                 desk.findDead(matching, 0, limit).stream().map(DeadMail::id).toList();
-        return new DeadFilter(matching.mails(), oldest, reason, before);
+        return new DeadFilter(matching.query().among(oldest), before);
     }
 }

@@ -19,7 +19,6 @@ import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
-import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -96,11 +95,12 @@ final class OutboxCommands {
             @Option(names = "--limit", defaultValue = "50", description = "Maximum rows. Defaults to 50.") int limit,
             @Option(names = "--json", description = "Print JSON.") boolean json) throws IOException {
         Set<MailState> states = state == null ? null : Set.of(state);
-        Filter filter = new Filter(kind, recipient == null ? null : List.of(recipient.value()), reference, since);
+        EmailQuery query = EmailQuery.ANY.in(states).ofKind(kind).withReference(reference).enqueuedSince(since)
+                .to(recipient == null ? null : List.of(recipient.value()));
         Page.Request newest = new Page.Request(null, Math.max(1, limit));
         Page<TrackedMail> page = call(mails -> uncertain
-                ? UncertainEmails.among(batch -> mails.list(SHELL, states, filter, batch), newest)
-                : mails.list(SHELL, states, filter, newest));
+                ? UncertainEmails.among(batch -> mails.search(SHELL, query, batch), newest)
+                : mails.search(SHELL, query, newest));
         if (json) {
             printJson(call(mails -> mails.deliveries().of(page.items())).stream().map(EmailJson::forStaff).toList());
             return;

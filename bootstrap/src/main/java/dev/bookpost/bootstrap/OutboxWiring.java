@@ -64,7 +64,7 @@ final class OutboxWiring {
             return check;
         }
         RestoreCheck check =
-                RestoreCheck.of(store, new StudioRestoreTransactions(database, Scripts.read("db/restore/studio.sql")));
+                new RestoreCheck(store, new StudioRestoreTransactions(database, Scripts.read("db/restore/studio.sql")));
         check.require();
         return check;
     }

@@ -27,7 +27,9 @@ class EmailSelectionTest {
 
             sql.execute(addDeadEmail);
 
-            assertThat(transactions.call(tx -> tx.emails().countDead(confirmed)).total())
+            assertThat(transactions
+                            .call(tx -> tx.emails().findDead(confirmed, 0, 10))
+                            .size())
                     .isOne();
         }
     }

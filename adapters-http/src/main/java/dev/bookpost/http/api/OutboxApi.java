@@ -8,6 +8,7 @@ import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailPreview.Part;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
@@ -48,7 +49,7 @@ public record OutboxApi(UseCases useCases) {
         }
 
         public OperatorRepository.DeadFilter filter() {
-            return new OperatorRepository.DeadFilter(new OperatorRepository.Filter(kind, null, null, null), null, reasonCode, deadBefore);
+            return new OperatorRepository.DeadFilter(EmailQuery.ANY.ofKind(kind).withReason(reasonCode), deadBefore);
         }
     }
 
@@ -60,7 +61,7 @@ public record OutboxApi(UseCases useCases) {
         routes.post("/api/outbox/requeue", this::requeueAll);
         routes.post("/api/outbox/discard-queued", this::discardQueued);
         routes.get("/api/outbox/{id}", ctx ->
-                ctx.json(toJson(useCases.mails().story(member(ctx), Request.id(ctx)).mail())));
+                ctx.json(toJson(useCases.mails().get(member(ctx), Request.id(ctx)))));
         routes.get("/api/outbox/{id}/preview", this::preview);
         routes.post("/api/outbox/{id}/requeue", ctx ->
                 ctx.json(toJson(useCases.mails().requeue(member(ctx), Request.id(ctx), false))));
@@ -78,13 +79,14 @@ public record OutboxApi(UseCases useCases) {
     private void list(Context ctx) {
         Request request = new Request(ctx);
         Set<MailState> states = request.query("state", state -> Set.of(MailState.valueOf(state)));
-        OperatorRepository.Filter filter = new OperatorRepository.Filter(
-                ctx.queryParam("kind"),
-                request.query("recipient", typed -> List.of(EmailAddress.parseAnyHost(typed).orElseThrow().value())),
-                reference(request), request.query("since", Typed::instant));
+        EmailQuery query = EmailQuery.ANY.in(states)
+                .ofKind(ctx.queryParam("kind"))
+                .to(request.query("recipient", typed -> List.of(EmailAddress.parseAnyHost(typed).orElseThrow().value())))
+                .withReference(reference(request))
+                .enqueuedSince(request.query("since", Typed::instant));
         Member reader = member(ctx);
         Mails mails = useCases.mails();
-        ctx.json(MailJson.page(reader, mails.list(reader, states, filter, request.page()), mails.deliveries()));
+        ctx.json(MailJson.page(reader, mails.search(reader, query, request.page()), mails.deliveries()));
     }
 
     private EmailJson toJson(TrackedMail mail) {

@@ -1,5 +1,6 @@
 package dev.bookpost.kafka.outbox;
 
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.ForwardingGateway;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
@@ -23,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends the mails whose records it reads. A record that was read before, or comes too late, matches no mail. */
-public final class KafkaMailConsumer extends ForwardingGateway implements AutoCloseable {
+public final class KafkaMailConsumer extends ForwardingGateway implements ClaimSource, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(KafkaMailConsumer.class);
 
@@ -70,6 +71,11 @@ public final class KafkaMailConsumer extends ForwardingGateway implements AutoCl
                 .sorted(Comparator.comparingInt(mail -> ids.indexOf(mail.id())))
                 .map(mail -> mail.with(mail.progress().waitingFor(Duration.ZERO))) // its publisher is done with it
                 .toList();
+    }
+
+    @Override
+    public Optional<Mail> lockAbandoned(OutboxRepository outbox) {
+        return outbox.lockAbandoned();
     }
 
     private List<Mail> lock(OutboxRepository outbox, List<UUID> ids, int limit) {

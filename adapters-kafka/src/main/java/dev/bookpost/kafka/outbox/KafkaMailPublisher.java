@@ -1,8 +1,8 @@
 package dev.bookpost.kafka.outbox;
 
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.Publication;
 import dev.bookpost.domain.outbox.SendOutcome;
@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Leaves mails to consumers. A record is the id of a mail and the lease of its publisher. */
-public final class KafkaMailPublisher implements MailGateway, AutoCloseable {
+public final class KafkaMailPublisher implements MailGateway, ClaimSource, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(KafkaMailPublisher.class);
     private static final int MAX_BATCHES_PER_CLAIM = 50;
@@ -36,10 +36,6 @@ public final class KafkaMailPublisher implements MailGateway, AutoCloseable {
     private final Topic topic;
     private final Duration checkAgainAfter;
     private KafkaProducer<UUID, UUID> producer;
-
-    public KafkaMailPublisher(Topic topic) {
-        this(topic, MailRules.CHECK_PUBLICATION_AFTER);
-    }
 
     /** @param checkAgainAfter how often to check that the record of a waiting email can still be consumed */
     public KafkaMailPublisher(Topic topic, Duration checkAgainAfter) {
@@ -131,7 +127,7 @@ public final class KafkaMailPublisher implements MailGateway, AutoCloseable {
 
     /** Consumers take lost mails one at a time: together, one that kills its consumer would harm the others. */
     @Override
-    public Optional<Mail> lockLost(OutboxRepository outbox) {
+    public Optional<Mail> lockAbandoned(OutboxRepository outbox) {
         return Optional.empty();
     }
 

@@ -13,10 +13,6 @@ public final class Topic implements AutoCloseable {
     final Duration timeout;
 
     /** @param clientConfig for all of Kafka's clients, with {@code bootstrap.servers} and {@code group.id} */
-    public Topic(String name, Properties clientConfig, Duration sendDeadline) {
-        this(name, clientConfig, sendDeadline, TopicLayout.DEFAULT);
-    }
-
     public Topic(String name, Properties clientConfig, Duration sendDeadline, TopicLayout layout) {
         this.name = name;
         timeout = sendDeadline.dividedBy(3); // each for finding the topic, finding a broker, and its answer

@@ -3,7 +3,6 @@ package dev.bookpost.persistence.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.outbox.PayloadCipher;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * instead, in pieces that are separated by spaces, so that a large one needs little extra memory.
  */
 @NullMarked
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public final class AesPayloadCipher implements PayloadCipher {
 
     private static final String PREFIX = "enc:v1:";
@@ -72,7 +70,6 @@ public final class AesPayloadCipher implements PayloadCipher {
     }
 
     /** @hidden */
-    @Internal
     @Override
     public String editMessage(String json, UnaryOperator<String> edit) {
         Matcher message = ENCRYPTED_MESSAGE.matcher(json);

@@ -69,9 +69,7 @@ final class DispatcherReports {
         Condition isUnchanged = STATE.eq(report.state().name());
         db.insertInto(OUTBOX_DISPATCHER)
                 .set(OUTBOX_DISPATCHER.ID, dispatcher)
-                .set(
-                        OUTBOX_DISPATCHER.RELAY_STATE,
-                        forEarlierReleases(report.state()).name())
+                .set(OUTBOX_DISPATCHER.RELAY_STATE, report.state().name())
                 .set(OUTBOX_DISPATCHER.EXACT_STATE, report.state().name())
                 .set(OUTBOX_DISPATCHER.LAST_ERROR, report.lastError())
                 .set(OUTBOX_DISPATCHER.SENDS_PER_SECOND, report.sendsPerSecond())
@@ -112,16 +110,6 @@ final class DispatcherReports {
         return choseByName.size() > 1 && choseByName.containsValue(false)
                 ? choseByName.keySet().stream().sorted().toList()
                 : List.of();
-    }
-
-    /** Returns the closest state that older processes can read during a rolling upgrade. */
-    private static RelayState forEarlierReleases(RelayState state) {
-        return switch (state) {
-            case THROTTLED -> RelayState.REACHABLE;
-            case QUOTA_EXCEEDED, KEY_MISSING -> RelayState.REJECTING;
-            case KAFKA_UNAVAILABLE -> RelayState.UNREACHABLE;
-            default -> state;
-        };
     }
 
     static Field<Relay> worstState() {

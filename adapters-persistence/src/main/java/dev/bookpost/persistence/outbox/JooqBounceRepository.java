@@ -15,7 +15,6 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.replies.DatedBounce;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
@@ -58,7 +57,6 @@ public final class JooqBounceRepository implements BounceRepository {
                 db -> !has(db, code.emailId(), type) && recipientOf(db, code).equals(Optional.of(recipient)));
     }
 
-    @Internal
     @Override
     public boolean has(UUID emailId, BounceType type) {
         return transactions.call(db -> has(db, emailId, type));
@@ -93,12 +91,6 @@ public final class JooqBounceRepository implements BounceRepository {
         return transactions.call(db -> new JooqDeliveries(db).findCodes(ofMessage.text()));
     }
 
-    @Override
-    public boolean add(UUID emailId, BounceType type, @Nullable String status) {
-        return add(emailId, type, status, BounceDetails.NONE);
-    }
-
-    @Internal
     @Override
     public boolean add(UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
         return transactions.call(db -> {

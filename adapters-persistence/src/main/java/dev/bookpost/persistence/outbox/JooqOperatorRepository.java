@@ -8,18 +8,18 @@ import static org.jooq.Records.mapping;
 import static org.jooq.impl.DSL.*;
 
 import dev.bookpost.domain.Page;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.LogEntry;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.Act;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadGroup;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
@@ -28,20 +28,18 @@ import dev.bookpost.domain.outbox.OperatorRepository.Overview;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Stats;
-import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
-import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
-import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
+import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
+import dev.bookpost.domain.outbox.internal.resend.LossRepository;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
-import dev.bookpost.domain.studio.internal.CallRepository.Change;
-import dev.bookpost.persistence.generated.tables.records.OutboxActRecord;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
 import dev.bookpost.persistence.outbox.internal.KeyRanges;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import dev.bookpost.persistence.outbox.internal.restore.RestoreTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -73,21 +71,10 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
             .and(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(currentInstant().add(HOUR)));
 
     @Override
-    public Page<TrackedMail> list(Set<MailState> states, Filter filter, Page.Request page) {
-        return search(EmailQuery.of(filter).in(states), page);
-    }
-
-    @Override
-    public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
-        return search(query, RestoreFilter.ANY, page);
-    }
-
-    @Internal
-    @Override
-    public Page<TrackedMail> search(EmailQuery query, RestoreFilter restored, Page.Request page) {
+    public Page<TrackedMail> search(EmailQuery query,  Page.Request page) {
         Long after = page.after() == null ? null : StoreConventions.parseCursor(page.after());
         List<TrackedMail> mails = JooqOutbox.selectTracked(db)
-                .where(matches(query), JooqRestoreRepository.matches(restored))
+                .where(matches(query))
                 .and(isNullOr(after, EMAIL.SEQ::lt))
                 .orderBy(EMAIL.SEQ.desc())
                 .limit(page.limit() + 1)
@@ -96,19 +83,8 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
     }
 
     @Override
-    public int count(Set<MailState> states, Filter filter, int limit) {
-        return count(EmailQuery.of(filter).in(states), limit);
-    }
-
-    @Override
-    public int count(EmailQuery query, int limit) {
-        return count(query, RestoreFilter.ANY, limit);
-    }
-
-    @Internal
-    @Override
-    public int count(EmailQuery query, RestoreFilter restored, int limit) {
-        return db.fetchValue(countUpTo(EMAIL, matches(query).and(JooqRestoreRepository.matches(restored)), limit));
+    public int count(EmailQuery query,  int limit) {
+        return db.fetchValue(countUpTo(EMAIL, matches(query), limit));
     }
 
     private static Condition isOneOf(Set<MailState> states) {
@@ -117,16 +93,19 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
 
     static Condition matches(EmailQuery query) {
         return isOneOf(query.states())
-                .and(matches(query.filter(), EMAIL))
-                .and(StoreConventions.otherConditions(query, EMAIL.ID, EMAIL.SEQ, EMAIL.ENQUEUED_AT, EMAIL.REASON));
+                .and(matches(query, EMAIL))
+                .and(JooqRestoreRepository.matches(query.restored()));
     }
 
     /** @param mails a table with the columns of {@code EMAIL} */
-    private static Condition matches(Filter filter, Table<?> mails) {
-        return isNullOr(filter.kind(), mails.field(EMAIL.KIND)::eq)
-                .and(isNullOr(filter.recipients(), any -> isOneOf(any, mails.field(EMAIL.RECIPIENT))))
-                .and(isNullOr(filter.reference(), mails.field(EMAIL.REFERENCE)::eq))
-                .and(isNullOr(filter.since(), mails.field(EMAIL.ENQUEUED_AT)::ge));
+    private static Condition matches(EmailQuery query, Table<?> mails) {
+        return isNullOr(query.kind(), mails.field(EMAIL.KIND)::eq)
+                .and(isNullOr(query.recipients(), any -> isOneOf(any, mails.field(EMAIL.RECIPIENT))))
+                .and(isNullOr(query.reference(), mails.field(EMAIL.REFERENCE)::eq))
+                .and(isNullOr(query.since(), mails.field(EMAIL.ENQUEUED_AT)::ge))
+                .and(StoreConventions.otherConditions(
+                        query, mails.field(EMAIL.ID), mails.field(EMAIL.SEQ), mails.field(EMAIL.ENQUEUED_AT),
+                        mails.field(EMAIL.REASON)));
     }
 
     /** As a pattern and not by "starts with": only that uses the index. */
@@ -191,15 +170,15 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
                         field(EMAIL_OUTBOX.GROUP_KEY.isNotNull().and(isSuperseded)), field(isSuppressed))
                 .from(EMAIL_OUTBOX)
                 .where(IS_DEAD)
-                .and(matches(filter.mails(), EMAIL_OUTBOX))
-                .and(isNullOr(filter.ids(), JooqOutboxRepository::isOneOf))
-                .and(isNullOr(filter.reason(), reason -> EMAIL_OUTBOX.REASON.eq(reason.name())))
+                .and(matches(filter.query().among(null), EMAIL_OUTBOX))
+                .and(isNullOr(filter.query().ids(), JooqOutboxRepository::isOneOf)) // an array can hold any number
+                .and(RestoreTables.matches(filter.query().restored(), JooqRestoreRepository.IS_SET_ASIDE))
                 .and(isNullOr(filter.deadBefore(), EMAIL_OUTBOX.NEXT_ATTEMPT_AT::lt))
                 .and(EMAIL_OUTBOX.SEQ.gt(afterSeq))
                 .orderBy(EMAIL_OUTBOX.SEQ)
                 .limit(limit)
                 .fetch(mapping(RequeueRule.Facts::new));
-        return RequeueRule.judge(found, filter, internal(),
+        return RequeueRule.judge(found, filter, this,
                 ids -> JooqOutboxStore.FLOODS.followedOnlyByStopped(db, ids, EMAIL_OUTBOX, isSibling));
     }
 
@@ -224,7 +203,7 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
                 .where(JooqOutboxRepository.isOneOf(ids))
                 .and(IS_DEAD)
                 .execute();
-        return note(act, operator, Act.Kind.REQUEUED, mails);
+        return note(act, operator, LoggedAction.REQUEUED, mails);
     }
 
     @Override
@@ -241,43 +220,25 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
     private int discard(Condition which, UUID act, String operator) {
         db.update(EMAIL_OUTBOX).set(EMAIL_OUTBOX.ACT, act).where(which).execute();
         int mails = History.receive(db, which, MailState.DISCARDED, Reason.OPERATOR);
-        return note(act, operator, Act.Kind.DISCARDED, mails);
+        return note(act, operator, LoggedAction.DISCARDED, mails);
     }
 
     /** Once for an act that goes on with more mails; not at all if it changed nothing. */
-    private int note(UUID act, String operator, Act.Kind kind, int mails) {
+    private int note(UUID act, String operator, LoggedAction action, int mails) {
         if (mails > 0) {
-            db.insertInto(OUTBOX_ACT)
-                    .set(new OutboxActRecord(act, null, operator, kind.name(), mails, null))
-                    .onConflict(OUTBOX_ACT.ID)
-                    .doUpdate()
-                    .set(OUTBOX_ACT.MAILS, OUTBOX_ACT.MAILS.plus(mails))
-                    .execute();
+            new JooqActionLog(db).add(act, operator, action, mails);
         }
         return mails;
     }
 
     @Override
-    public List<Act> acts(int limit) {
-        return db.selectFrom(OUTBOX_ACT)
-                .where(OUTBOX_ACT.EXACT_KIND.isNull())
-                .orderBy(OUTBOX_ACT.AT.desc())
-                .limit(limit)
-                .fetch(JooqOperatorRepository::toAct);
+    public void log(String operator, LoggedAction action) {
+        new JooqActionLog(db).add(operator, action);
     }
 
     @Override
-    public void logChange(String operator, String kind) {
-        db.executeInsert(new OutboxActRecord(UUID.randomUUID(), null, operator, StoreConventions.OTHER_ACT.name(), 0, kind));
-    }
-
-    @Override
-    public List<Change> changes(int limit) {
-        return db.select(OUTBOX_ACT.AT, OUTBOX_ACT.OPERATOR, coalesce(OUTBOX_ACT.EXACT_KIND, OUTBOX_ACT.KIND), OUTBOX_ACT.MAILS)
-                .from(OUTBOX_ACT)
-                .orderBy(OUTBOX_ACT.AT.desc())
-                .limit(limit)
-                .fetch(mapping(Change::new));
+    public List<LogEntry> latestLogEntries(int limit) {
+        return new JooqActionLog(db).latest(limit);
     }
 
     @Override
@@ -292,46 +253,30 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
     }
 
     @Override
-    public Optional<Act> latestAct(UUID mailId) {
-        return db.selectFrom(OUTBOX_ACT)
-                .where(OUTBOX_ACT.ID.eq(select(EMAIL.ACT).from(EMAIL).where(EMAIL.ID.eq(mailId))))
-                .fetchOptional(JooqOperatorRepository::toAct);
+    public Optional<LogEntry> latestLogEntry(UUID mailId) {
+        return new JooqActionLog(db).latestAbout(mailId);
     }
 
-    private static Act toAct(OutboxActRecord row) {
-        return new Act(row.getAt(), row.getOperator(), Act.Kind.valueOf(row.getKind()), row.getMails());
+    @Override
+    public int emailCountOfLogEntry(UUID entry) {
+        return new JooqActionLog(db).emailsIn(entry);
+    }
+
+    @Override
+    public boolean isPaused() {
+        return db.fetchExists(OUTBOX_CONTROL, OUTBOX_CONTROL.PAUSED_SINCE.isNotNull());
     }
 
     @Override
     public void setPaused(boolean paused, String operator) {
-        boolean before = internal().isPaused();
-        Act.Kind kind = paused ? Act.Kind.PAUSED : before ? Act.Kind.RESUMED : Act.Kind.RETRIED;
-        db.executeInsert(new OutboxActRecord(UUID.randomUUID(), null, operator, kind.name(), 0, null));
+        boolean before = isPaused();
+        LoggedAction kind = paused ? LoggedAction.PAUSED : before ? LoggedAction.RESUMED : LoggedAction.RETRIED;
+        log(operator, kind);
         db.insertInto(OUTBOX_CONTROL).defaultValues().onConflictDoNothing().execute(); // a test cleaner may have removed it
         db.update(OUTBOX_CONTROL)
                 .set(OUTBOX_CONTROL.PAUSED_SINCE, paused ? currentInstant() : val((Instant) null))
                 .set(OUTBOX_CONTROL.RETRY_AT, currentInstant())
                 .execute();
-    }
-
-    @Override
-    public int requeue(Collection<UUID> ids, UUID act, EmailAddress operator) {
-        return requeue(ids, act, operator.value());
-    }
-
-    @Override
-    public int discard(Collection<UUID> ids, UUID act, EmailAddress operator) {
-        return discard(ids, act, operator.value());
-    }
-
-    @Override
-    public int discardDead(Collection<UUID> ids, UUID act, EmailAddress operator) {
-        return discardDead(ids, act, operator.value());
-    }
-
-    @Override
-    public void setPaused(boolean paused, EmailAddress operator) {
-        setPaused(paused, operator.value());
     }
 
     @Override
@@ -419,24 +364,58 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
     }
 
     @Override
-    public Optional<ProblemRepository> problems() {
-        return Optional.of(new JooqProblems(db));
+    public List<UUID> findAbandoned() {
+        return db.select(EMAIL_OUTBOX.ID)
+                .from(EMAIL_OUTBOX)
+                .where(EMAIL_OUTBOX.LEASE.isNotNull(), EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(currentInstant()))
+                .limit(MOST_COUNTED)
+                .fetch(EMAIL_OUTBOX.ID);
     }
 
-    @Internal
+    /** PostgreSQL deletes large values without reading them, so one part is enough. */
     @Override
-    public InternalDesk internal() {
-        return new JooqInternalDesk(db);
+    public List<List<UUID>> inPortions(List<UUID> ids) {
+        return List.of(ids);
     }
 
     @Override
-    public Optional<DeliveryRepository> deliveries() {
-        return Optional.of(new JooqDeliveries(db));
+    public List<String> conflictingSchemas() {
+        return DispatcherReports.conflictingSchemas(db);
     }
 
     @Override
-    public Optional<CaptureRepository> captures() {
-        return Optional.of(new JooqCaptures(KeyRanges.within(db), JooqOutboxStore.CAPTURES));
+    public ProblemRepository problems() {
+        return new JooqProblems(db);
+    }
+
+    @Override
+    public SuppressionRepository suppressions() {
+        return new JooqSuppressions(db);
+    }
+
+    @Override
+    public LossRepository losses() {
+        return new JooqLossRepository(db);
+    }
+
+    @Override
+    public ResendRepository resends() {
+        return new JooqResendRepository(db);
+    }
+
+    @Override
+    public RestoreRepository restores() {
+        return new JooqRestoreRepository(db);
+    }
+
+    @Override
+    public DeliveryRepository deliveries() {
+        return new JooqDeliveries(db);
+    }
+
+    @Override
+    public CaptureRepository captures() {
+        return new JooqCaptures(KeyRanges.within(db), JooqOutboxStore.CAPTURES);
     }
 
     @Override
@@ -488,22 +467,6 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
                         .groupBy(EMAIL_OUTBOX.REASON)
                         .orderBy(DSL.count().desc()))
                 .convertFrom(groups -> groups.map(mapping(DeadGroup::new)));
-    }
-
-    @Override
-    public Page<Suppression> suppressions(Page.Request page) {
-        return new JooqSuppressions(db).list(page);
-    }
-
-    @Internal
-    @Override
-    public Page<SuppressedAddress> searchSuppressed(String text, Page.Request page) {
-        return new JooqSuppressions(db).search(text, page);
-    }
-
-    @Override
-    public boolean liftSuppression(EmailAddress address) {
-        return new JooqSuppressions(db).liftOne(address.value());
     }
 
     @Override

@@ -15,7 +15,6 @@ import dev.bookpost.domain.outbox.Outbox;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.replies.DatedBounce;
 import dev.bookpost.domain.outbox.internal.replies.LastAttempt;
 import dev.bookpost.persistence.Json;
@@ -62,7 +61,6 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
                 Json.write(mail.contents()).data(), Instant.EPOCH, null, false, Instant.EPOCH, null, List.of());
     }
 
-    @Internal
     @Override
     public <T> Optional<T> parse(Mail mail, Class<T> type) {
         return StoredJson.read(mail.contents(), type);

@@ -11,12 +11,12 @@ import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.RecipientTally;
-import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.WaitRepository;
-import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.persistence.generated.tables.EmailOutbox;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
+import dev.bookpost.persistence.outbox.internal.ApplicationSchema;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,16 +37,14 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jooq.types.DayToSecond;
 
-public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String> skippedDomains)
+/** @param application null if heartbeats do not compare the default schema */
+public record JooqOutboxRepository(
+        DSLContext db, ClaimCursor cursor, Set<String> skippedDomains, ApplicationSchema application)
         implements OutboxRepository {
-
-    public JooqOutboxRepository(DSLContext db) {
-        this(db, new ClaimCursor(), Set.of());
-    }
 
     @Override
     public OutboxRepository skippingDomains(Set<String> domains) {
-        return new JooqOutboxRepository(db, cursor, domains);
+        return new JooqOutboxRepository(db, cursor, domains, application);
     }
 
     @Override
@@ -60,8 +58,8 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     }
 
     @Override
-    public Optional<Mail> lockLost() {
-        return within(StoreConventions.NO_LIMITS).lockLost();
+    public Optional<Mail> lockAbandoned() {
+        return within(StoreConventions.NO_LIMITS).lockAbandoned();
     }
 
     @Override
@@ -128,8 +126,8 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     }
 
     @Override
-    public Optional<WaitRepository> waits() {
-        return Optional.of(new JooqWaits(db));
+    public WaitRepository waits() {
+        return new JooqWaits(db);
     }
 
     /** @param wait null keeps their marks */
@@ -146,19 +144,18 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     }
 
     @Override
-    public Optional<RecipientTally> tally() {
-        return Optional.of(JooqOutboxStore.tally(db));
-    }
-
-    @Internal
-    @Override
-    public Optional<ResendRepository> resends() {
-        return Optional.of(new JooqResendRepository(db));
+    public RecipientTally tally() {
+        return JooqOutboxStore.tally(db);
     }
 
     @Override
-    public Optional<DeliveryRepository> deliveries() {
-        return Optional.of(new JooqDeliveries(db));
+    public ResendRepository resends() {
+        return new JooqResendRepository(db);
+    }
+
+    @Override
+    public DeliveryRepository deliveries() {
+        return new JooqDeliveries(db);
     }
 
     @Override
@@ -167,13 +164,8 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     }
 
     @Override
-    public Instant report(UUID dispatcher, RelayState relay, String lastError) {
-        return report(dispatcher, new DispatcherReport(relay, lastError, 0, 0));
-    }
-
-    @Override
-    public Instant report(UUID dispatcher, DispatcherReport report) {
-        return DispatcherReports.write(db, dispatcher, report, null).retryAt();
+    public HeartbeatReply report(UUID dispatcher, DispatcherReport report) {
+        return DispatcherReports.write(db, dispatcher, report, application);
     }
 
     @Override

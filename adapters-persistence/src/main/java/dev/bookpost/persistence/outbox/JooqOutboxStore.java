@@ -8,30 +8,23 @@ import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
-import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
-import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
 import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
-import dev.bookpost.domain.outbox.internal.storage.VersionedContents;
-import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.outbox.internal.ApplicationSchema;
 import dev.bookpost.persistence.outbox.internal.FloodQueries;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
 import dev.bookpost.persistence.outbox.internal.JooqTally;
-import dev.bookpost.persistence.outbox.internal.PostgresWriteCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,7 +35,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.DSLContext;
@@ -63,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * behind.
  */
 @NullMarked
-public final class JooqOutboxStore implements OperatorStore {
+public final class JooqOutboxStore implements OutboxStore {
 
     static final JooqCaptures.Columns CAPTURES = new JooqCaptures.Columns(
             EMAIL_CAPTURE.EMAIL_ID,
@@ -85,7 +77,6 @@ public final class JooqOutboxStore implements OperatorStore {
     private final Settings qualifiedNames;
     private final MessageInserts inserts;
     private final IdleCheck idleCheck;
-    private final Runnable writeCheck;
     private final @Nullable ApplicationSchema application;
     private final ClaimCursor cursor = new ClaimCursor();
     private final DatabaseEncoding encoding = new DatabaseEncoding();
@@ -96,7 +87,6 @@ public final class JooqOutboxStore implements OperatorStore {
     }
 
     /** Also takes the application's default schema, which heartbeats compare with those of other processes. */
-    @Internal
     public JooqOutboxStore(DataSource dataSource, @Nullable String schema, @Nullable ApplicationSchema application) {
         this.application = application;
         transactions = JdbcTransactions.withCustomPlans(dataSource, schema);
@@ -109,17 +99,12 @@ public final class JooqOutboxStore implements OperatorStore {
         }
         inserts = new MessageInserts(schema);
         idleCheck = new IdleCheck(dataSource, qualifiedNames);
-        writeCheck = () -> PostgresWriteCheck.run(dataSource, schema);
     }
 
     @Override
     public <R> R call(Function<OutboxRepository, R> work) {
-        return dispatcherTransactions.call(db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of())));
-    }
-
-    @Override
-    public void requireWritable() {
-        writeCheck.run();
+        return dispatcherTransactions.call(
+                db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of(), application)));
     }
 
     @Override
@@ -133,25 +118,9 @@ public final class JooqOutboxStore implements OperatorStore {
     }
 
     @Override
-    public boolean renewReport(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
-        return renewHeartbeat(dispatcher, retryAt, extraLifetime).isPresent();
-    }
-
-    @Internal
-    @Override
     public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
         return idleCheck.renewHeartbeat(db -> DispatcherReports.HEARTBEATS.renew(
                 db, dispatcher, retryAt, extraLifetime, DispatcherReports.otherSchema(application)));
-    }
-
-    @Internal
-    @Override
-    public HeartbeatReply writeHeartbeat(
-            UUID dispatcher, DispatcherReport report, Consumer<OutboxRepository> otherWork) {
-        return dispatcherTransactions.call(db -> {
-            otherWork.accept(new JooqOutboxRepository(db, cursor, Set.of()));
-            return DispatcherReports.write(db, dispatcher, report, application);
-        });
     }
 
     @Override
@@ -160,8 +129,8 @@ public final class JooqOutboxStore implements OperatorStore {
     }
 
     @Override
-    public Optional<CaptureRepository> captures() {
-        return Optional.of(new JooqCaptures(transactions::call, CAPTURES));
+    public CaptureRepository captures() {
+        return new JooqCaptures(transactions::call, CAPTURES);
     }
 
     @Override
@@ -190,21 +159,16 @@ public final class JooqOutboxStore implements OperatorStore {
     }
 
     @Override
-    public UUID add(Connection connection, EncodedEmail email) throws SQLException {
+    public UUID add(Connection connection, SiblingEmails siblings) throws SQLException {
+        UUID first = insert(connection, siblings.emails().getFirst());
+        addOthersAndSubject(connection, siblings, first);
+        return first;
+    }
+
+    private UUID insert(Connection connection, EncodedEmail email) throws SQLException {
         return encoding.write(connection, () -> inserts.insert(connection, email));
     }
 
-    @Override
-    public UUID addCopies(Connection connection, List<EncodedEmail> siblings) throws SQLException {
-        return addReturningFirstId(connection, new SiblingEmails(siblings, null));
-    }
-
-    @Override
-    public UUID addWithSubject(Connection connection, List<EncodedEmail> siblings, String subject) throws SQLException {
-        return addReturningFirstId(connection, new SiblingEmails(siblings, subject));
-    }
-
-    @Internal
     @Override
     public AddedEmail addReturningCode(Connection connection, SiblingEmails siblings, @Nullable UUID sharedId)
             throws SQLException {
@@ -214,29 +178,17 @@ public final class JooqOutboxStore implements OperatorStore {
         return first;
     }
 
-    private UUID addReturningFirstId(Connection connection, SiblingEmails siblings) throws SQLException {
-        UUID first = add(connection, siblings.emails().getFirst());
-        addOthersAndSubject(connection, siblings, first);
-        return first;
-    }
-
     private void addOthersAndSubject(Connection connection, SiblingEmails siblings, UUID firstId) throws SQLException {
         List<EncodedEmail> emails = siblings.emails();
         List<UUID> ids = new ArrayList<>(List.of(firstId));
         if (emails.size() > 1 && !inserts.wasDuplicate(connection, emails.getFirst())) {
             for (EncodedEmail sibling : emails.subList(1, emails.size())) {
-                ids.add(add(connection, sibling));
+                ids.add(insert(connection, sibling));
             }
         }
         if (siblings.keptSubject() != null) {
             inserts.keepSubject(connection, ids, siblings.keptSubject());
         }
-    }
-
-    /** Stores an unencrypted email to one recipient in the connection's transaction, and returns its id. */
-    public UUID add(Connection connection, NewMessage email) throws SQLException {
-        String payload = Json.write(new MessageContent.Payload(email.content())).data();
-        return add(connection, new EncodedEmail(email, VersionedContents.BASE_VERSION, () -> payload, "{}", null));
     }
 
     @Override

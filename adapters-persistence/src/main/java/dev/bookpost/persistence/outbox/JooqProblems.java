@@ -11,6 +11,7 @@ import static org.jooq.impl.DSL.currentInstant;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.ProblemRepository;
@@ -92,7 +93,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
     }
 
     @Override
-    public int countResentOrDiscardedAfter(Instant time, OperatorRepository.Act.Kind kind) {
+    public int countResentOrDiscardedAfter(Instant time, LoggedAction kind) {
         return db.select(OUTBOX_ACT.MAILS)
                 .from(OUTBOX_ACT)
                 .where(OUTBOX_ACT.AT.gt(time), OUTBOX_ACT.KIND.eq(kind.name()))

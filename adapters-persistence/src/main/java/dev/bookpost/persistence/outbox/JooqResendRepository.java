@@ -8,16 +8,14 @@ import static dev.bookpost.persistence.generated.Tables.EMAIL_HISTORY;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_KEPT;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_SUPPRESSION;
-import static dev.bookpost.persistence.generated.Tables.OUTBOX_ACT;
 import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
 
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.resend.StoredContents;
-import dev.bookpost.persistence.generated.tables.records.OutboxActRecord;
 import dev.bookpost.persistence.outbox.internal.resend.CopyPayload;
 import dev.bookpost.persistence.outbox.internal.resend.ResendTables;
 import dev.bookpost.persistence.outbox.internal.resend.SqlResendRepository;
@@ -219,13 +217,7 @@ final class JooqResendRepository extends SqlResendRepository {
     }
 
     @Override
-    protected void addToLog(
-            UUID entry, String operator, OperatorRepository.Act.Kind kind, String exactKind, int emails) {
-        db.insertInto(OUTBOX_ACT)
-                .set(new OutboxActRecord(entry, null, operator, kind.name(), emails, exactKind))
-                .onConflict(OUTBOX_ACT.ID)
-                .doUpdate()
-                .set(OUTBOX_ACT.MAILS, OUTBOX_ACT.MAILS.plus(emails))
-                .execute();
+    protected void addToLog(UUID entry, String operator, LoggedAction action, int emails) {
+        new JooqActionLog(db).add(entry, operator, action, emails);
     }
 }

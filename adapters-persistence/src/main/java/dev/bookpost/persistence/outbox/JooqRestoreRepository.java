@@ -4,10 +4,10 @@ import static dev.bookpost.persistence.generated.tables.Email.EMAIL;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.generated.tables.OutboxControl.OUTBOX_CONTROL;
 
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
-import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.persistence.outbox.internal.Savepoints;
 import dev.bookpost.persistence.outbox.internal.restore.RestoreTables;
 import dev.bookpost.persistence.outbox.internal.restore.SqlRestoreRepository;
@@ -50,7 +50,7 @@ final class JooqRestoreRepository extends SqlRestoreRepository {
     }
 
     /** Returns the filter's condition for the view of all emails. */
-    static Condition matches(RestoreFilter filter) {
+    static Condition matches(EmailQuery.Restored filter) {
         return RestoreTables.matches(filter, IS_SET_ASIDE_IN_VIEW);
     }
 

@@ -66,11 +66,6 @@ record JooqWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
         return wake(EMAIL_OUTBOX.WAIT_PARTY.between(firstParty, lastParty), limit);
     }
 
-    @Override
-    public void wake(UUID id) {
-        wake(EMAIL_OUTBOX.ID.eq(id).and(ClaimQueries.hiddenFromPlanner(EMAIL_OUTBOX.WAIT_PARTY.gt(Wait.NOT_HELD))), 1);
-    }
-
     private int wake(Condition which, int limit) {
         Condition isAway = EMAIL_OUTBOX.STATE.eq(MailState.PENDING.name()).andNot(ClaimQueries.IS_DUE);
         return db.update(EMAIL_OUTBOX)
@@ -99,8 +94,7 @@ record JooqWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
                 .fetch(row -> MailRows.toMail(row::get, "", row.get(ClaimQueries.READ_AT), false));
     }
 
-    @Override
-    public DelayedEmails delayed() {
+    DelayedEmails delayed() {
         return DelayRule.apply(this);
     }
 

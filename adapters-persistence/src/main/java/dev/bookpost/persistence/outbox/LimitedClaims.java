@@ -6,12 +6,12 @@ import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.RecipientTally;
-import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.persistence.jdbc.ResultRow;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
     }
 
     @Override
-    public Optional<Mail> lockLost() {
+    public Optional<Mail> lockAbandoned() {
         return load(lock(ClaimQueries.LOCK_ABANDONED, 1).fetch(LimitedClaims::read)).stream()
                 .findFirst();
     }
@@ -124,12 +124,12 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
     }
 
     @Override
-    public Optional<RecipientTally> tally() {
+    public RecipientTally tally() {
         return repository.tally();
     }
 
     @Override
-    public Optional<DeliveryRepository> deliveries() {
+    public DeliveryRepository deliveries() {
         return repository.deliveries();
     }
 
@@ -139,17 +139,22 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
     }
 
     @Override
-    public Instant report(UUID dispatcher, RelayState relay, String lastError) {
-        return repository.report(dispatcher, relay, lastError);
-    }
-
-    @Override
-    public Instant report(UUID dispatcher, DispatcherReport report) {
+    public HeartbeatReply report(UUID dispatcher, DispatcherReport report) {
         return repository.report(dispatcher, report);
     }
 
     @Override
-    public Optional<WaitRepository> waits() {
+    public WaitRepository waits() {
         return repository.waits();
+    }
+
+    @Override
+    public ResendRepository resends() {
+        return repository.resends();
+    }
+
+    @Override
+    public Optional<Duration> timeUntilNextDue() {
+        return repository.timeUntilNextDue();
     }
 }

@@ -57,7 +57,7 @@ class QueryPlansTest {
 
     private final Sql database = Sql.sampleDatabase();
     private final HikariDataSource pool = TestDatabase.pool(database.url(), 1);
-    private final OutboxTransactions transactions = new Database(pool).outboxTransactions();
+    private final OutboxTransactions transactions = new JooqOutboxStore(pool, null);
 
     @BeforeEach
     void keepStatisticsAsTheyAre() {
@@ -98,7 +98,7 @@ class QueryPlansTest {
         outbox.save(emails.stream()
                 .map(email -> email.with(RULES.onClaim(email, lease)))
                 .toList());
-        assertThat(outbox.lockLost()).isEmpty();
+        assertThat(outbox.lockAbandoned()).isEmpty();
         assertThat(outbox.lockPublished(leases, 20)).hasSameSizeAs(emails);
         assertThat(outbox.lockLeased(leases.keySet())).isEqualTo(leases);
         SendOutcome sent = new SendOutcome.Delivered(new Reply(250, "OK"), false);

@@ -4,8 +4,6 @@ import dev.bookpost.application.desk.internal.StaffOperations;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
-import dev.bookpost.application.outbox.internal.operations.QueueControl;
-import dev.bookpost.application.outbox.internal.operations.Tab;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
@@ -18,38 +16,27 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailPreview;
-import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.Act;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
-import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
-import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What operators see of all mails, and do with them. */
 public record Mails(Transactions transactions, MailPreview preview, RelayCheck relayCheck) {
-
-    private static final int BATCH = 500;
     private static final int MOST_MEMBERS = 500;
 
-    /** @param states null: any */
-    public Page<TrackedMail> list(Member reader, Set<MailState> states, Filter filter, Page.Request page) {
-        return as(reader, operations -> operations.emails().list(states, filter, page));
+    public Page<TrackedMail> search(Member reader, EmailQuery query, Page.Request page) {
+        return as(reader, operations -> operations.emails().search(query, page));
     }
 
     /**
@@ -89,71 +76,15 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
         return exact;
     }
 
-    /** As operators tell mails apart. */
-    public enum Group { ALL, WAITING, SENT, DEAD }
-
-    /**
-     * @param names of the members among the recipients, by address
-     * @param counts end at {@link OperatorRepository#MOST_COUNTED}
-     */
-    public record Found(Page<TrackedMail> mails, Map<String, String> names, Map<Group, Integer> counts) {}
-
-    public Found find(Member reader, Filter filter, Group group, Page.Request page) {
-        return as(reader, operations -> {
-            Page<TrackedMail> mails = operations.emails().list(Tab.valueOf(group.name()).states(), filter, page);
-            Map<Group, Integer> counts = new EnumMap<>(Group.class);
-            operations.emails().countByTab(EmailQuery.of(filter)).forEach((tab, count) -> counts.put(Group.valueOf(tab.name()), count));
-            return new Found(mails, names(mails.items()), counts);
-        });
-    }
-
-    private Map<String, String> names(List<TrackedMail> mails) {
-        return transactions.call(tx -> tx.members().names(mails.stream().map(TrackedMail::recipient).toList()));
-    }
-
-    /**
-     * @param at until when they had died
-     * @param dead not more than {@link OperatorRepository#MOST_COUNTED}
-     * @param first of them
-     */
-    public record Preview(Instant at, List<DeadMail> dead, List<TrackedMail> first, Map<String, String> names) {}
-
-    /** Counts the matching dead emails exactly, however many there are. */
-    public OperatorRepository.DeadCount countDead(Member reader, DeadFilter filter) {
-        return as(reader, operations -> operations.control().countDead(filter));
-    }
-
-    public Preview preview(Member reader, DeadFilter filter) {
-        QueueControl.Preview found = as(reader, operations -> operations.control().preview(filter));
-        return new Preview(found.at(), found.dead(), found.first(), names(found.first()));
-    }
-
-    /** @param latestAct null: no operator has done anything with it */
-    public record Story(TrackedMail mail, String name, Act latestAct) {}
-
-    public Story story(Member reader, UUID id) {
-        TrackedMail mail = get(reader, id);
-        Optional<Act> latest = as(reader, operations -> operations.log().latestAct(id));
-        return new Story(mail, names(List.of(mail)).get(mail.recipient()), latest.orElse(null));
-    }
-
     public OperatorRepository.Overview overview(Member reader, Instant since) {
         return as(reader, operations -> operations.status().overview(since));
-    }
-
-    public Optional<MailboxStatus.Failure> mailboxFailure(Member reader) {
-        return as(reader, operations -> operations.status().mailboxFailure());
     }
 
     public DelayedEmails delayed(Member reader) {
         return as(reader, operations -> operations.status().delayed());
     }
 
-    public List<Act> acts(Member reader) {
-        return as(reader, operations -> operations.log().acts());
-    }
-
-    private TrackedMail get(Member reader, UUID id) {
+    public TrackedMail get(Member reader, UUID id) {
         return as(reader, operations -> operations.emails().find(id)).orElseThrow(Refusal::notFound);
     }
 
@@ -199,7 +130,7 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
 
     /** Considers at most {@code limit} emails, oldest first. */
     public Requeued requeue(Member actor, DeadFilter filter, boolean dryRun, int limit) {
-        BulkResult result = as(actor, operations -> new DeadBatches(filter, null).requeue(operations, dryRun, limit));
+        BulkResult result = as(actor, operations -> new DeadBatches(filter).requeue(operations, dryRun, limit));
         return new Requeued(result.matched(), result.done(), result.matched() - result.done());
     }
 
@@ -213,7 +144,7 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
 
     /** Discards at most {@code limit} emails, oldest first. */
     public Discarded discard(Member actor, DeadFilter filter, boolean dryRun, int limit) {
-        BulkResult result = as(actor, operations -> new DeadBatches(filter, null).discard(operations, dryRun, limit));
+        BulkResult result = as(actor, operations -> new DeadBatches(filter).discard(operations, dryRun, limit));
         return new Discarded(result.matched(), result.done());
     }
 
@@ -231,12 +162,6 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
         return relayCheck.runAll(operator.email(), operator.locale());
     }
 
-    /** Sends a test mail to the operator. */
-    public RelayCheck.Result checkRelay(Member operator) {
-        Access.toChange(operator);
-        return relayCheck.run(operator.email(), operator.locale());
-    }
-
     public Stats stats(Member reader) {
         return as(reader, operations -> operations.status().stats());
     }
@@ -250,13 +175,6 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
 
     public Page<Suppression> suppressions(Member reader, Page.Request page) {
         return as(reader, operations -> operations.suppressed().list(page));
-    }
-
-    /** Contents hold names and addresses, so they do not stay for ever. */
-    public void forget(Instant before) {
-        while (transactions.call(tx -> tx.emails().forget(before, BATCH)) == BATCH) {
-            // the next batch
-        }
     }
 
     public void liftSuppression(Member actor, String address) {

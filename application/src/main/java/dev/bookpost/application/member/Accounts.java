@@ -4,7 +4,6 @@ import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Reminders;
 import dev.bookpost.application.booking.internal.ConfirmationLinks;
-import dev.bookpost.application.outbox.internal.operations.ActionLog;
 import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
@@ -21,8 +20,9 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.member.internal.MemberFilter;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Clock;
 import java.time.Duration;
@@ -149,8 +149,8 @@ public record Accounts(
     /** Returns the latest emails to the member's current address that were sent or failed, newest first. */
     public List<TrackedMail> latestMails(Member member) {
         Set<MailState> decided = Set.of(MailState.SENT, MailState.DEAD, MailState.DISCARDED);
-        OperatorRepository.Filter toMember = new OperatorRepository.Filter(null, List.of(member.email().value()), null, null);
-        return transactions.call(tx -> tx.emails().list(decided, toMember, new Page.Request(null, 20))).items();
+        EmailQuery toMember = EmailQuery.ANY.in(decided).to(List.of(member.email().value()));
+        return transactions.call(tx -> tx.emails().search(toMember, new Page.Request(null, 20))).items();
     }
 
     /** What mails to or about this member refer to. */
@@ -201,7 +201,7 @@ public record Accounts(
         Access.toChange(actor);
         transactions.run(tx -> {
             // Logged first, so that erasing the operator's own account reaches this entry.
-            tx.emails().logChange(actor.email().value(), ActionLog.OtherChange.ERASED.name());
+            tx.emails().log(actor.email().value(), LoggedAction.ERASED);
             lockStudioAndRefuseIfLastOperator(tx, id);
             erase(lifecycle.lockMember(tx, id), id, true);
         });

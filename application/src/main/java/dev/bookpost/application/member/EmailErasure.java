@@ -5,7 +5,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,9 +39,8 @@ final class EmailErasure {
         }
         tx.outbox().erase(references);
         for (EmailAddress address : unproven) {
-            OperatorRepository.Filter toAddress =
-                    new OperatorRepository.Filter(null, List.of(address.value()), null, null);
-            if (tx.emails().count(null, toAddress, 1) == 0) {
+            EmailQuery toAddress = EmailQuery.ANY.to(List.of(address.value()));
+            if (tx.emails().count(toAddress, 1) == 0) {
                 tx.emails().erase(address);
             }
         }

@@ -11,8 +11,8 @@ import dev.bookpost.application.outbox.internal.writes.IsolatedWrites;
 import dev.bookpost.application.outbox.internal.writes.RowWriteException;
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.ClaimLimits.Admission;
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -42,7 +42,7 @@ public final class ClaimEmailsUseCase {
     private static final int MAX_TRIES = 25;
 
     private final OutboxTransactions transactions;
-    private final MailGateway gateway;
+    private final ClaimSource source;
     private final MailRules rules;
     private final DispatchObserver observer;
     private final Supplier<MemoryBudget> budget;
@@ -52,10 +52,10 @@ public final class ClaimEmailsUseCase {
 
     /** Limits the memory of each claim separately. A {@link Dispatcher} limits it for all of its claims together. */
     public ClaimEmailsUseCase(
-            OutboxTransactions transactions, MailGateway gateway, MailRules rules, DispatchObserver observer) {
+            OutboxTransactions transactions, ClaimSource source, MailRules rules, DispatchObserver observer) {
         this(
                 transactions,
-                gateway,
+                source,
                 rules,
                 observer,
                 () -> new MemoryBudget(Runtime.getRuntime().maxMemory()),
@@ -65,13 +65,13 @@ public final class ClaimEmailsUseCase {
     /** The caller must release the reserved bytes of each leased email. */
     ClaimEmailsUseCase(
             OutboxTransactions transactions,
-            MailGateway gateway,
+            ClaimSource source,
             MailRules rules,
             DispatchObserver observer,
             Supplier<MemoryBudget> budget,
             LongSupplier clock) {
         this.transactions = transactions;
-        this.gateway = gateway;
+        this.source = source;
         this.rules = rules;
         this.observer = new GuardedObserver(observer);
         this.budget = budget;
@@ -89,17 +89,13 @@ public final class ClaimEmailsUseCase {
     public record Batch(List<ClaimedEmail> leased, int found) {}
 
     /** Claims up to {@code limit} due emails. */
-    public Batch claimDue(int limit) {
-        return claimDue(limit, Set.of(), ProviderAssignments.none());
-    }
-
-    Batch claimDue(int limit, Set<String> busyDomains, ProviderAssignments providers) {
+    public Batch claimDue(int limit, Set<String> busyDomains, ProviderAssignments providers) {
         try {
             return claim(
                     limit,
                     Set.of(),
                     providers,
-                    (outbox, most) -> gateway.lockDue(outbox.skippingDomains(busyDomains), most));
+                    (outbox, most) -> source.lockDue(outbox.skippingDomains(busyDomains), most));
         } catch (RowWriteException e) {
             refused.onAllRefused();
             throw e.error();
@@ -111,19 +107,18 @@ public final class ClaimEmailsUseCase {
         return refused.wasRefusedRecently();
     }
 
-    /** Claims at most one email whose lease expired because its process crashed or froze. */
-    public Batch claimAbandoned() {
-        return claimAbandoned(Set.of(), ProviderAssignments.none());
-    }
-
-    /** Takes the emails that this process still has. Their leases look expired if the database's clock jumps ahead. */
-    Batch claimAbandoned(Set<UUID> own, ProviderAssignments providers) {
+    /**
+     * Claims at most one email whose lease expired because its process crashed or froze.
+     *
+     * @param own the emails that this process still has. Their leases look expired if the database's clock jumps ahead
+     */
+    public Batch claimAbandoned(Set<UUID> own, ProviderAssignments providers) {
         try {
             return claim(
                     1,
                     own,
                     providers,
-                    (outbox, most) -> gateway.lockLost(outbox).filter(mail -> !own.contains(mail.id())).stream()
+                    (outbox, most) -> source.lockAbandoned(outbox).filter(mail -> !own.contains(mail.id())).stream()
                             .toList());
         } catch (RowWriteException e) {
             return new Batch(List.of(), 0); // the claim of due emails must still run, and tells whose fault it is

@@ -121,8 +121,7 @@ final class DispatchRounds {
         MailRules rules = setup.rules();
         this.settings = settings;
         this.transactions = transactions;
-        claim = new ClaimEmailsUseCase(
-                transactions, providers.primary().gateway(), rules, observer, () -> budget, clock);
+        claim = new ClaimEmailsUseCase(transactions, providers.claims(), rules, observer, () -> budget, clock);
         lanes = new ProviderLanes(providers, setup, settings, observer, clock);
         settle = new SettleEmailsUseCase(transactions, observer, clock);
         settlements = new Settlements(settle, this::forget, environment.settler());

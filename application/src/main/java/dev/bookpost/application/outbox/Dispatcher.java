@@ -1,9 +1,7 @@
 package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
-import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
-import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.internal.runtime.ThreadLoop;
@@ -41,27 +39,10 @@ public final class Dispatcher implements AutoCloseable {
     private final Thread thread = Thread.ofPlatform().daemon().name("outbox").unstarted(this::run);
     private volatile boolean closed;
 
-    public Dispatcher(
-            OutboxTransactions transactions, MailGateway gateway, MailRules rules, DispatcherSettings settings,
-            DispatchObserver observer) {
-        this(transactions, rules, settings, observer, Providers.unnamed(gateway));
-    }
-
-    /** Sends through named providers. A fallback needs a store that has {@link OutboxRepository#deliveries}. */
-    public Dispatcher(
-            OutboxTransactions transactions, MailRules rules, DispatcherSettings settings, DispatchObserver observer,
-            Providers providers) {
-        this(transactions, rules, settings, observer, providers, () -> false, InstantSource.system());
-    }
-
-    /** @param isIdle is asked before a claim that follows an empty one; true skips it. See {@link OutboxStore#isIdle} */
-    public Dispatcher(
-            OutboxTransactions transactions, MailRules rules, DispatcherSettings settings, DispatchObserver observer,
-            Providers providers, BooleanSupplier isIdle, InstantSource clock) {
-        this(transactions, rules, null, settings, observer, providers, isIdle, clock);
-    }
-
-    /** @param retryFor how long refused emails are retried, or null to count their attempts */
+    /**
+     * @param retryFor how long refused emails are retried, or null to count their attempts
+     * @param isIdle is asked before a claim that follows an empty one; true skips it. See {@link OutboxStore#isIdle}
+     */
     public Dispatcher(
             OutboxTransactions transactions, MailRules rules, Duration retryFor, DispatcherSettings settings,
             DispatchObserver observer, Providers providers, BooleanSupplier isIdle, InstantSource clock) {

@@ -1,18 +1,24 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.MailGateway;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The providers through which a dispatcher sends. The primary's gateway also chooses the emails to claim. */
+/** The providers through which a dispatcher sends, and where it claims their emails. */
 @NullMarked
-public record Providers(NamedGateway primary, @Nullable NamedGateway fallback) {
+public record Providers(NamedGateway primary, @Nullable NamedGateway fallback, ClaimSource claims) {
     /** Gives the fallback a name of its own if both are of one kind, because stored emails refer to it by name. */
     public Providers {
         if (fallback != null && fallback.name().equals(primary.name())) {
             fallback = new NamedGateway(fallback.name() + "-fallback", fallback.gateway());
         }
+    }
+
+    /** Claims from the queue. */
+    public Providers(NamedGateway primary, @Nullable NamedGateway fallback) {
+        this(primary, fallback, ClaimSource.QUEUE);
     }
 
     /**
@@ -31,11 +37,17 @@ public record Providers(NamedGateway primary, @Nullable NamedGateway fallback) {
     public Providers wrapAll(UnaryOperator<MailGateway> wrap) {
         return new Providers(
                 wrapPrimary(wrap).primary(),
-                fallback == null ? null : new NamedGateway(fallback.name(), wrap.apply(fallback.gateway())));
+                fallback == null ? null : new NamedGateway(fallback.name(), wrap.apply(fallback.gateway())),
+                claims);
     }
 
     /** Returns these providers with the primary's gateway wrapped. */
     public Providers wrapPrimary(UnaryOperator<MailGateway> wrap) {
-        return new Providers(new NamedGateway(primary.name(), wrap.apply(primary.gateway())), fallback);
+        return new Providers(new NamedGateway(primary.name(), wrap.apply(primary.gateway())), fallback, claims);
+    }
+
+    /** Returns these providers with another source of claims. */
+    public Providers claimingFrom(ClaimSource source) {
+        return new Providers(primary, fallback, source);
     }
 }

@@ -140,10 +140,8 @@ final class RelayReports {
     private Instant store(DispatcherReport report, List<ProviderStatus> providers) {
         return transactions.writeHeartbeat(dispatcher, report, outbox -> {
             if (!providers.isEmpty() || !toldProviders.isEmpty()) {
-                outbox.deliveries().ifPresent(deliveries -> {
-                    deliveries.report(dispatcher, providers);
-                    quotas = deliveries.exhaustedQuotas();
-                });
+                outbox.deliveries().report(dispatcher, providers);
+                quotas = outbox.deliveries().exhaustedQuotas();
             }
         }).retryAt();
     }

@@ -1,7 +1,6 @@
 package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
-import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxTransactions;
@@ -17,26 +16,14 @@ import org.jspecify.annotations.Nullable;
 /** Claims, sends and settles on the calling thread, without pacing, until nothing is due. It is meant for tests. */
 @NullMarked
 public record SendDueUseCase(
-        OutboxTransactions transactions,
-        MailGateway gateway,
-        MailRules rules,
-        DispatcherSettings settings,
-        DispatchObserver observer) {
+        OutboxTransactions transactions, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
 
-    /** Attempts each due email at most once, and returns how many were sent. */
-    public int run() {
-        return run(Providers.unnamed(gateway));
-    }
-
-    /** Like {@link #run()}, through these providers instead of the gateway. Each of them attempts an email at most once. */
-    public int run(Providers providers) {
-        return run(providers, null);
-    }
-
-    /** Like {@link #run(Providers)}. With a duration, refused emails are retried for that long instead of being counted. */
+    /**
+     * Attempts each due email at most once through each provider, and returns how many were sent. With a duration,
+     * refused emails are retried for that long instead of being counted.
+     */
     public int run(Providers providers, @Nullable Duration retryFor) {
-        ClaimEmailsUseCase claim =
-                new ClaimEmailsUseCase(transactions, providers.primary().gateway(), rules, observer);
+        ClaimEmailsUseCase claim = new ClaimEmailsUseCase(transactions, providers.claims(), rules, observer);
         ProviderLanes lanes = new ProviderLanes(
                 providers, new FailurePolicy.Setup(rules, retryFor), settings, observer, System::nanoTime);
         SettleEmailsUseCase settle = new SettleEmailsUseCase(transactions, observer);

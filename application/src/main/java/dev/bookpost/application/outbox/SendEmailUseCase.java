@@ -53,11 +53,6 @@ public final class SendEmailUseCase {
     private final AtomicBoolean hasLoggedIncompatibility = new AtomicBoolean();
     private volatile OptionalLong stoppedAt = OptionalLong.empty();
 
-    public SendEmailUseCase(
-            MailGateway gateway, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
-        this(gateway, new FailurePolicy.Setup(rules, null), settings, observer, System::nanoTime);
-    }
-
     /** Takes the monotonic clock by which sending is paced. */
     SendEmailUseCase(
             MailGateway gateway,

@@ -243,10 +243,10 @@ public final class SettleEmailsUseCase {
             result.claim().delivery().ifPresent(delivery -> accepted.put(id, delivery));
         }
         if (!assignments.isEmpty()) {
-            outbox.deliveries().ifPresent(deliveries -> deliveries.assign(assignments));
+            outbox.deliveries().assign(assignments);
         }
         if (!accepted.isEmpty()) {
-            outbox.deliveries().ifPresent(deliveries -> deliveries.merge(accepted));
+            outbox.deliveries().merge(accepted);
         }
     }
 

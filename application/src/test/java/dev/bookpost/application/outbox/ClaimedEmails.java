@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
+import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
@@ -23,6 +24,7 @@ public final class ClaimedEmails {
         Mail mail = new Mail(
                 id, "test", id, "ann@mail.example", Locale.ENGLISH, "{}", time, null, false, time, progress, List.of());
         Lease lease = Lease.begin(Duration.ofMinutes(1), System::nanoTime);
-        return new ClaimedEmail(mail, lease, 0, ProviderAssignments.none().of(mail), mail::readAt);
+        return new ClaimedEmail(
+                mail, lease, 0, new ProviderAssignments(List.of(), null, new HeldEmails()).of(mail), mail::readAt);
     }
 }

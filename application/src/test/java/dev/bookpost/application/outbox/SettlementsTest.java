@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +32,11 @@ class SettlementsTest {
 
     /** Each transaction waits for its commit, and then finds every lease unchanged. */
     private final OutboxTransactions transactions = new OutboxTransactions() {
+        @Override
+        public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
+            return Optional.empty();
+        }
+
         @Override
         @SuppressWarnings("unchecked") // The settling transaction returns the stored leases.
         public <R> R call(Function<OutboxRepository, R> work) {

@@ -1,6 +1,5 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 
@@ -10,7 +9,6 @@ import org.jspecify.annotations.NullMarked;
  * alerts, except about the database or themselves.
  */
 @NullMarked
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public interface AlertChannel {
 
     /**
@@ -22,10 +20,7 @@ public interface AlertChannel {
 
     /**
      * Posts the message, and returns the receiver's answer without any secrets. By default the answer is empty.
-     *
-     * @hidden
      */
-    @Internal
     default String postForAnswer(String message) throws IOException {
         post(message);
         return "";
@@ -33,10 +28,7 @@ public interface AlertChannel {
 
     /**
      * Whether the console may show this channel's errors. Those of an application's own channel may quote a secret URL.
-     *
-     * @hidden
      */
-    @Internal
     default boolean redactsErrors() {
         return false;
     }

@@ -19,7 +19,7 @@ public interface AlertRepository {
     void confirm(String kind, boolean active);
 
     /** Keeps a reservation for this long instead of confirming it, for an alert that has no end but must not repeat sooner. */
-    default void silence(String kind, Duration time) {}
+    void silence(String kind, Duration time);
 
     /**
      * What the operator was last told about one kind of alert.
@@ -28,19 +28,12 @@ public interface AlertRepository {
      */
     record State(boolean active, Duration age) {}
 
-    /** Returns the alerts by kind. Unless a store overrides this, a lasting stop has no daily reminder. */
-    default Map<String, State> states() {
-        return Map.of();
-    }
+    /** Returns the alerts by kind. */
+    Map<String, State> states();
 
-    /**
-     * Returns the numbers that processes share about their reports, by name. Unless a store overrides this and {@link
-     * #setValues}, each process keeps its own, and may repeat another's report.
-     */
-    default Map<String, Long> values() {
-        return Map.of();
-    }
+    /** Returns the numbers that processes share about their reports, by name. */
+    Map<String, Long> values();
 
     /** Stores counts, or times in microseconds since the epoch, together. No name is also a kind of alert. */
-    default void setValues(Map<String, Long> values) {}
+    void setValues(Map<String, Long> values);
 }

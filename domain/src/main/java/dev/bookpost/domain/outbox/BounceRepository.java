@@ -1,6 +1,5 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores bounces. Each method runs in a transaction of its own. */
 @NullMarked
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public interface BounceRepository {
 
     /** Whether an email with this code went to this recipient and has no bounce of this type yet. */
@@ -21,48 +19,26 @@ public interface BounceRepository {
         return awaits(code, recipient, BounceType.NONE); // this type is never stored
     }
 
-    /**
-     * Returns the recipient of the email with this code. If a store does not override this, complaints are recorded only
-     * when they name the recipient.
-     */
-    default Optional<EmailAddress> recipientOf(TrackingCode code) {
-        return Optional.empty();
-    }
+    /** Returns the recipient of the email with this code. */
+    Optional<EmailAddress> recipientOf(TrackingCode code);
+
+    /** Returns the codes of the emails that were sent as one message with this code. */
+    List<TrackingCode> findCombined(TrackingCode ofMessage);
 
     /**
-     * Returns the codes of the emails that were sent as one message with this code. If a store does not override this, bounces
-     * of such messages are not recorded.
-     */
-    default List<TrackingCode> findCombined(TrackingCode ofMessage) {
-        return List.of();
-    }
-
-    /**
-     * Records a bounce. A hard one also suppresses the recipient.
+     * Records a bounce, which may replace that of an earlier attempt. A hard one also suppresses the recipient.
      *
      * @return false if the email already has a bounce of this type
      */
-    boolean add(UUID emailId, BounceType type, @Nullable String status);
+    boolean add(UUID emailId, BounceType type, @Nullable String status, BounceDetails details);
 
-    /**
-     * Records a bounce with its details. By default they are dropped. It may replace the bounce of an earlier attempt.
-     *
-     * @hidden
-     */
-    @Internal
-    default boolean add(UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
-        return add(emailId, type, status);
+    /** Records a bounce without details. */
+    default boolean add(UUID emailId, BounceType type, @Nullable String status) {
+        return add(emailId, type, status, BounceDetails.NONE);
     }
 
-    /**
-     * Whether the email has a report of this type. By default it is taken to have none, and {@link #add} finds out.
-     *
-     * @hidden
-     */
-    @Internal
-    default boolean has(UUID emailId, BounceType type) {
-        return false;
-    }
+    /** Whether the email has a report of this type. */
+    boolean has(UUID emailId, BounceType type);
 
     /** Counts the reports that are still on record, whichever process recorded them. */
     int count(BounceType type);

@@ -40,13 +40,8 @@ public interface DeliveryRepository {
     /** Returns the records of those emails that have one. */
     Map<UUID, Delivery> find(Collection<UUID> ids);
 
-    /**
-     * Returns the tracking codes of the emails whose records have this provider's id. If a store does not override this,
-     * only events that quote a tracking code are matched.
-     */
-    default List<TrackingCode> findCodes(String providerId) {
-        return List.of();
-    }
+    /** Returns the tracking codes of the emails whose records have this provider's id. */
+    List<TrackingCode> findCodes(String providerId);
 
     /**
      * Locks an unfinished email, even if it is leased, and waits if another transaction has locked it. The email has
@@ -60,11 +55,8 @@ public interface DeliveryRepository {
     /** Returns what all dispatchers have reported in the last 30 seconds. */
     List<ProviderStatus> reports();
 
-    /**
-     * Stores the time of an event that said that a provider has no quota left, unless a later one is stored. If a store
-     * does not override this and {@link #exhaustedQuotas}, such events pause no provider.
-     */
-    default void reportExhaustedQuota(String provider, Instant at) {}
+    /** Stores the time of an event that said that a provider has no quota left, unless a later one is stored. */
+    void reportExhaustedQuota(String provider, Instant at);
 
     /**
      * The latest event that said that a provider has no quota left.
@@ -74,7 +66,5 @@ public interface DeliveryRepository {
     record ExhaustedQuota(String provider, Instant at, Instant readAt) {}
 
     /** Returns what was stored for each provider, until retention deletes it. */
-    default List<ExhaustedQuota> exhaustedQuotas() {
-        return List.of();
-    }
+    List<ExhaustedQuota> exhaustedQuotas();
 }

@@ -1,6 +1,5 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -65,17 +64,6 @@ public abstract class ForwardingGateway implements MailGateway {
         return next.problem();
     }
 
-    @Override
-    public List<Mail> lockDue(OutboxRepository outbox, int limit) {
-        return next.lockDue(outbox, limit);
-    }
-
-    @Override
-    public Optional<Mail> lockLost(OutboxRepository outbox) {
-        return next.lockLost(outbox);
-    }
-
-    @Internal
     @Override
     public long settingsRevision(boolean hasPause) {
         return next.settingsRevision(hasPause);

@@ -1,6 +1,5 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -33,27 +32,20 @@ public interface MailPreview {
     }
 
     /** Whether this process has the key that the email's contents need, if they need one. */
-    @Internal
     default boolean canDecrypt(Mail mail) {
         return true;
     }
 
     /**
      * Returns the stored contents for a copy of the email that is queued at this time. By default they are unchanged.
-     *
-     * @hidden
      */
-    @Internal
     default String contentsOfCopy(Mail mail, Instant queuedAt) {
         return mail.contents();
     }
 
     /**
      * Returns the email as it would be sent, taken apart like a captured one, if this preview can.
-     *
-     * @hidden
      */
-    @Internal
     default Optional<CapturedMessage> messageOf(Mail mail) {
         return Optional.empty();
     }

@@ -80,13 +80,6 @@ public record MailRules(
         };
     }
 
-    /** What becomes of an email after a rejection that may be a rate limit. Nothing else delays the next attempt. */
-    public MailProgress onSuspectedRateLimit(Mail mail, Reply reply) {
-        MailProgress next = onOutcome(mail, Rejected.because(RejectionCause.RATE_LIMIT, reply), true);
-        boolean isTooSoon = next.state() == MailState.PENDING && next.delay().compareTo(SHORTEST_DELAY) < 0;
-        return isTooSoon ? next.waitingFor(SHORTEST_DELAY) : next;
-    }
-
     /** What becomes of an email after a failure that is not its own. It is not counted, but three days end the retries. */
     public MailProgress onExcused(Mail mail, SendOutcome outcome, Duration delay) {
         boolean uncertain = outcome instanceof Rejected rejected && rejected.uncertain();

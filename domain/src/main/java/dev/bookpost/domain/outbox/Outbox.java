@@ -1,6 +1,5 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -12,9 +11,7 @@ public interface Outbox {
     void add(NewMail mail);
 
     /** Enqueues the emails in this order. */
-    default void addAll(List<NewMail> mails) {
-        mails.forEach(this::add);
-    }
+    void addAll(List<NewMail> mails);
 
     /** As it would be claimed, but nobody gets it. */
     Mail draft(NewMail mail);
@@ -28,13 +25,7 @@ public interface Outbox {
      *
      * @return how many emails were withdrawn
      */
-    default int withdrawWaiting(String kind, UUID reference) {
-        boolean mustStay = about(List.of(reference)).stream()
-                .filter(mail -> mail.kind().equals(kind) && mail.finishedAt() == null)
-                .anyMatch(mail ->
-                        mail.uncertain() || mail.state() == MailState.SENDING || mail.state() == MailState.DEAD);
-        return mustStay ? 0 : withdraw(kind, reference);
-    }
+    int withdrawWaiting(String kind, UUID reference);
 
     /** Sends what still waits, and has one of these references, to another address. */
     void redirect(Collection<UUID> references, EmailAddress from, EmailAddress to);
@@ -45,9 +36,6 @@ public interface Outbox {
     /** Removes what is not sent yet, and the address from all that is finished. */
     void erase(Collection<UUID> references);
 
-    /** Reverses {@link #draft}. It returns nothing if the contents have another shape, or if this outbox cannot read them. */
-    @Internal
-    default <T> Optional<T> parse(Mail mail, Class<T> type) {
-        return Optional.empty();
-    }
+    /** Reverses {@link #draft}. It returns nothing if the contents have another shape, or cannot be read. */
+    <T> Optional<T> parse(Mail mail, Class<T> type);
 }

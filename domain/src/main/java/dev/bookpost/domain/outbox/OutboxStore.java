@@ -1,36 +1,78 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
+import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * All the storage that a running outbox needs. {@link #call} provides the transactions for claiming and settling, and
- * every other method runs in a transaction of its own. Implementations must be thread-safe.
- *
- * <p>Some ports are optional. Delivery events, a fallback and idempotency keys that change after a failure need a
- * {@code DeliveryRepository}. A {@code WaitRepository} reports delayed emails and lets held ones sleep, and a
- * {@code RecipientTally} has the counts behind {@code max-per-recipient}. Only the built-in stores find bounced and
- * suppressed emails for reports.
+ * All the storage of an outbox. {@link #call} provides the transactions for claiming and settling, and {@link #manage}
+ * those for operators. A method that takes a connection uses the application's transaction, and every other method runs in
+ * a transaction of its own. Implementations must be thread-safe.
  */
 @NullMarked
-public interface OutboxStore extends OutboxTransactions {
+public interface OutboxStore extends OutboxTransactions, OperatorTransactions {
+
+    /**
+     * Stores the siblings of one message in the connection's transaction. If the first is a duplicate, it adds none: the
+     * keys of the others contain their addresses, so erasure removes them.
+     *
+     * @return the first one's id, or that of the first email with the same deduplication key
+     * @throws IllegalArgumentException if the database cannot hold them; the transaction must stay usable
+     */
+    UUID add(Connection connection, SiblingEmails siblings) throws SQLException;
+
+    /**
+     * Like {@link #add}, and also returns the code in the first one's Message-ID.
+     *
+     * <p>A store must not read a new email back to answer. In the application's transaction, that needs another privilege, causes
+     * conflicts under SERIALIZABLE, and starts MySQL's snapshot.
+     *
+     * @param sharedId the id of all siblings if they will be combined, and otherwise null
+     */
+    AddedEmail addReturningCode(Connection connection, SiblingEmails siblings, @Nullable UUID sharedId)
+            throws SQLException;
+
+    /** Withdraws the email in the connection's transaction, unless it is in flight or finished. */
+    boolean withdraw(Connection connection, UUID id) throws SQLException;
+
+    /** Returns the email, whether or not it is finished. */
+    default Optional<TrackedMail> find(UUID id) {
+        return manage(desk -> desk.find(id));
+    }
+
+    /** Returns all emails with this reference, oldest first. */
+    List<TrackedMail> findByReference(UUID reference);
+
+    /** Deletes the queued emails to this address, and removes the address from everything else, in many short transactions. */
+    void erase(EmailAddress address);
 
     /** Returns the size of the queue and the worst state that any dispatcher reports. */
-    Stats stats();
+    default Stats stats() {
+        return manage(OperatorRepository::stats);
+    }
 
     /** Returns the figures for alerts. Emails count as sent from the given time on. */
-    OutboxActivity activitySince(Instant since);
+    default OutboxActivity activitySince(Instant since) {
+        return OutboxActivity.of(manage(desk -> desk.overview(since)));
+    }
 
     /**
      * Deletes history that is older than the retention period, and discards emails that have been dead for longer.
      *
      * @return about how many emails that concerned; if it is the limit, there may be more
      */
-    int applyRetention(Duration retention, int limit);
+    default int applyRetention(Duration retention, int limit) {
+        return manage(desk -> desk.forget(desk.now().minus(retention), limit));
+    }
 
     /**
      * Moves emails that wait behind a long group out of the way of claims, if they slow claims down in this store. A process that claims calls it every
@@ -44,9 +86,7 @@ public interface OutboxStore extends OutboxTransactions {
      * Returns true only if no email is due, parked or has an expired lease. While it does, polls skip their transaction, so it
      * should be much cheaper than a claim. False is always safe.
      */
-    default boolean isIdle() {
-        return false;
-    }
+    boolean isIdle();
 
     /** Returns as soon as the database has answered, and throws if it is unavailable. It is used at shutdown. */
     default void ping() {
@@ -55,24 +95,21 @@ public interface OutboxStore extends OutboxTransactions {
 
     /** Returns the state of the primary provider and then of the fallback, as running dispatchers report them. */
     default List<ProviderStatus> providers() {
-        return ProviderStatus.combine(call(
-                outbox -> outbox.deliveries().map(DeliveryRepository::reports).orElse(List.of())));
+        return ProviderStatus.combine(call(outbox -> outbox.deliveries().reports()));
     }
 
     /** Returns the emails that a failure is delaying. */
     default DelayedEmails delayed() {
-        return call(outbox -> outbox.waits().map(WaitRepository::delayed).orElse(DelayedEmails.NONE));
+        return manage(OperatorRepository::delayed);
     }
 
-    /** Reads recent problems. If a store cannot, its reports give only the totals of dead and delayed emails. */
-    default <R> Optional<R> readProblems(Function<ProblemRepository, R> work) {
-        return Optional.empty();
+    /** Reads recent problems in one transaction. */
+    default <R> R readProblems(Function<ProblemRepository, R> work) {
+        return manage(desk -> work.apply(desk.problems()));
     }
 
-    /** Returns the storage for captured emails. A store without one supports neither capture nor an allow-list. */
-    default Optional<CaptureRepository> captures() {
-        return Optional.empty();
-    }
+    /** Returns the storage for captured emails. */
+    CaptureRepository captures();
 
     /** Returns the storage for bounces and complaints. */
     BounceRepository bounces();

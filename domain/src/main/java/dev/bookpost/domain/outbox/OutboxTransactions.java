@@ -1,6 +1,5 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,34 +23,23 @@ public interface OutboxTransactions {
         return locked;
     }
 
-    /**
-     * Keeps a dispatcher's unchanged reports current, with fewer statements than a transaction needs. With the default, it
-     * reports in a transaction instead, and looks stopped while it waits more than 30 seconds for a poll.
-     *
-     * @param retryAt what {@link OutboxRepository#report} last returned
-     * @param extraLifetime how much longer than the usual 30 seconds the reports count
-     * @return false if the dispatcher must report in a transaction, because its report is gone or there is news for it
-     */
-    default boolean renewReport(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
-        return false;
-    }
-
     /** Runs the other work and then {@link OutboxRepository#report} in one transaction. */
-    @Internal
     default HeartbeatReply writeHeartbeat(UUID dispatcher, DispatcherReport report, Consumer<OutboxRepository> otherWork) {
         return call(outbox -> {
             otherWork.accept(outbox);
-            return HeartbeatReply.of(outbox.report(dispatcher, report));
+            return outbox.report(dispatcher, report);
         });
     }
 
-    /** Like {@link #renewReport}, and returns nothing where that returns false. */
-    @Internal
-    default Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
-        return renewReport(dispatcher, retryAt, extraLifetime) ? Optional.of(HeartbeatReply.of(retryAt)) : Optional.empty();
-    }
+    /**
+     * Keeps a dispatcher's unchanged reports current, with fewer statements than a transaction needs.
+     *
+     * @param retryAt the time in the last reply
+     * @param extraLifetime how much longer than the usual 30 seconds the reports count
+     * @return nothing if the dispatcher must report in a transaction, because its report is gone or there is news for it
+     */
+    Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime);
 
     /** Is given locked emails in their new state, just before they are saved. The runtime overrides it, to keep contents. */
-    @Internal
     default void beforeSave(OutboxRepository outbox, List<Mail> emails) {}
 }

@@ -1,13 +1,11 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /** Protects the secrets in a payload while it is stored. Secrets are JSON strings whose name ends in "token". */
 @NullMarked
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public interface PayloadCipher {
 
     /** Returns the JSON with its secrets encrypted. */
@@ -16,13 +14,6 @@ public interface PayloadCipher {
     /** Returns the JSON with its secrets readable, or nothing if they were encrypted with another key. */
     Optional<String> decrypt(String json);
 
-    /**
-     * Edits the JSON of an application's message. An encrypted one is decrypted for the edit, and encrypted again.
-     *
-     * @hidden
-     */
-    @Internal
-    default String editMessage(String json, UnaryOperator<String> edit) {
-        return edit.apply(json);
-    }
+    /** Edits the JSON of an application's message. An encrypted one is decrypted for the edit, and encrypted again. */
+    String editMessage(String json, UnaryOperator<String> edit);
 }

@@ -1,6 +1,5 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
 import dev.bookpost.domain.outbox.internal.health.ResendDeadlines;
@@ -38,12 +37,12 @@ public interface ProblemRepository {
     int countQueuedButExpiredAfter(Instant time);
 
     /** Counts the emails that operators have resent, or discarded, after this time. */
-    int countResentOrDiscardedAfter(Instant time, OperatorRepository.Act.Kind kind);
+    int countResentOrDiscardedAfter(Instant time, LoggedAction kind);
 
     /** Returns the emails that were due after one time, and were sent after another, more than {@link DelayedEmails#AFTER} late. */
     List<UUID> sentLate(Instant dueAfter, Instant sentAfter);
 
-    /** Returns those of the {@link WaitRepository#delayed delayed} emails that were not delayed yet at this time. */
+    /** Returns those of the {@link OperatorRepository#delayed delayed} emails that were not delayed yet at this time. */
     DelayedEmails delayedAfter(Instant time);
 
     /** Returns the logs of these emails, finished or not, in any order. */
@@ -53,62 +52,32 @@ public interface ProblemRepository {
      * Returns the {@linkplain LossStatus#isOpen open} undelivered emails whose loss was recorded after this time. It reads only the
      * newest {@link #MOST_SEARCHED} bounces and complaints that are not marked as settled, and as many finished emails.
      */
-    @Internal
-    default UndeliveredList undeliveredAfter(Instant time) {
-        return UndeliveredList.EMPTY;
-    }
+    UndeliveredList undeliveredAfter(Instant time);
 
     /** Returns until when the contents of these finished emails are kept. */
-    @Internal
-    default ResendDeadlines deadlinesOfKept(List<UUID> ids) {
-        return ResendDeadlines.NONE;
-    }
+    ResendDeadlines deadlinesOfKept(List<UUID> ids);
 
     /** Returns the emails that {@link #expiredAfter} and {@link #countQueuedButExpiredAfter} find. */
-    @Internal
-    default List<UUID> idsExpiredAfter(Instant time) {
-        return List.of();
-    }
+    List<UUID> idsExpiredAfter(Instant time);
 
     /** Returns those of the dead emails that may have arrived: the uncertain ones, and those that a restored backup has as dead. */
-    @Internal
-    default Set<UUID> possibleArrivalsAmongDead(List<UUID> ids) {
-        return uncertainAmongDead(ids);
-    }
+    Set<UUID> possibleArrivalsAmongDead(List<UUID> ids);
 
     /** Returns those of the dead emails that had an attempt without a reply. */
-    @Internal
-    default Set<UUID> uncertainAmongDead(List<UUID> ids) {
-        return Set.of();
-    }
+    Set<UUID> uncertainAmongDead(List<UUID> ids);
 
     /** Returns the recipients of these dead emails, so that all losses to one address can be counted as one mailbox. */
-    @Internal
-    default Map<UUID, String> recipientsOfDead(List<UUID> ids) {
-        return Map.of();
-    }
+    Map<UUID, String> recipientsOfDead(List<UUID> ids);
 
     /** Counts the emails that were sent in this period and have not bounced, up to the limit. */
-    @Internal
-    default int countDelivered(Instant from, Instant to, int limit) {
-        return limit; // without a count, losses must not seem to outnumber deliveries
-    }
+    int countDelivered(Instant from, Instant to, int limit);
 
     /** Returns the latest report of each running dispatcher. */
-    @Internal
-    default List<Heartbeat> heartbeats() {
-        return List.of();
-    }
+    List<Heartbeat> heartbeats();
 
     /** Whether any process is known to have sent an email after this time. */
-    @Internal
-    default boolean hasSentAfter(Instant time) {
-        return false;
-    }
+    boolean hasSentAfter(Instant time);
 
     /** Returns when each email that waits for a failure first failed, in any order. A store may read only a large sample. */
-    @Internal
-    default List<FailureStart> failureStarts() {
-        return List.of();
-    }
+    List<FailureStart> failureStarts();
 }

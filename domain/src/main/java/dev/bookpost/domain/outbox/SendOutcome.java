@@ -54,9 +54,5 @@ public sealed interface SendOutcome {
      * @param position where the record is, or null if that is unknown
      */
     record Published(String position) implements SendOutcome {
-
-        public Published() {
-            this(null);
-        }
     }
 }

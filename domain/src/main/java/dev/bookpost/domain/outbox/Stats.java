@@ -21,17 +21,4 @@ public record Stats(
         int oldestDueSeconds,
         boolean paused,
         Relay relay,
-        @Nullable Instant pausedSince) {
-
-    public Stats(
-            int pending,
-            int due,
-            int sending,
-            int published,
-            int dead,
-            int oldestDueSeconds,
-            boolean paused,
-            Relay relay) {
-        this(pending, due, sending, published, dead, oldestDueSeconds, paused, relay, null);
-    }
-}
+        @Nullable Instant pausedSince) {}

@@ -16,9 +16,4 @@ public record Suppression(
         String address,
         String reply,
         Instant suppressedAt,
-        @Nullable UUID mailId) {
-
-    public Suppression(String address, String reply, Instant suppressedAt) {
-        this(address, reply, suppressedAt, null);
-    }
-}
+        @Nullable UUID mailId) {}

@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Stores why each email is waiting, inside an open transaction. The same mark serves to report delayed emails and to wake held
- * ones. Without this port, no email is reported as delayed, and every held email is claimed and put back at least every five minutes.
+ * ones.
  */
 @NullMarked
 public interface WaitRepository {
@@ -31,14 +31,12 @@ public interface WaitRepository {
      * @param sequence higher for an email that was enqueued later
      */
     record Position(boolean isBulk, long sequence) {
-        /** Stands for an email whose store does not say. */
+        /** Stands for an email whose position was not read. */
         public static final Position UNKNOWN = new Position(false, 0);
     }
 
     /** Returns the positions of these unfinished emails. An email that is left out is treated as urgent. */
-    default Map<UUID, Position> positionsOf(Collection<UUID> ids) {
-        return Map.of();
-    }
+    Map<UUID, Position> positionsOf(Collection<UUID> ids);
 
     /**
      * Saves pending or dead emails as {@link OutboxRepository#save} does, and marks them. A mark keeps the time at which the email
@@ -54,17 +52,9 @@ public interface WaitRepository {
      */
     int wake(int firstParty, int lastParty, int limit);
 
-    /** Makes one held email due. */
-    void wake(UUID id);
-
-    /** Counts the delayed emails, up to {@link OperatorRepository#MOST_COUNTED}. */
-    DelayedEmails delayed();
-
     /**
      * Locks queued emails whose time has run out, without their contents, whether or not they could be claimed. It skips those that
-     * are locked or have a lease, because their send may still succeed. By default, an email expires only when it is claimed.
+     * are locked or have a lease, because their send may still succeed.
      */
-    default List<Mail> lockExpired(int limit) {
-        return List.of();
-    }
+    List<Mail> lockExpired(int limit);
 }

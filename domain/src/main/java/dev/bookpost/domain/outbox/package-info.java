@@ -1,6 +1,6 @@
 /**
- * The statuses and results that the outbox returns. The interfaces for a gateway or store of your own, such as {@code
- * MailGateway} and {@code LibraryStore}, are in this package too, and are documented in the sources jar.
+ * The statuses and results that the outbox returns. {@link MailGateway}, the interface for a gateway of your own,
+ * is in this package too.
  *
  * <h2>The status of an email</h2>
  *

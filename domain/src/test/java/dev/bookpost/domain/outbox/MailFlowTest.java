@@ -27,7 +27,7 @@ class MailFlowTest {
     })
     void the_first_sentence_is_true(
             boolean paused, RelayState relay, int sending, int late, int published, MailFlow flow) {
-        Stats stats = new Stats(0, 0, sending, 0, 0, late, paused, new Relay(relay, null, null));
-        assertThat(MailFlow.of(new Overview(stats, late, published, 0, 0, 0, 0, 0, List.of(), List.of()))).isEqualTo(flow);
+        Stats stats = new Stats(0, 0, sending, 0, 0, late, paused, new Relay(relay, null, null), null);
+        assertThat(MailFlow.of(new Overview(stats, late, published, 0, 0, 0, 0, 0, List.of(), List.of(), new DeliveryFigures(0, 0, List.of())))).isEqualTo(flow);
     }
 }

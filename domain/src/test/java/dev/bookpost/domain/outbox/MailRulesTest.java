@@ -65,7 +65,7 @@ class MailRulesTest {
 
     @Test
     void a_published_mail_is_published_again_if_nobody_has_read_its_record_for_ten_minutes() {
-        assertThat(after(leased(2), new Published())).isEqualTo(new MailProgress(
+        assertThat(after(leased(2), new Published(null))).isEqualTo(new MailProgress(
                 MailState.PUBLISHED, null, null, Duration.ofMinutes(10), 2, null, false));
     }
 

@@ -4,7 +4,7 @@ import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.MailboxStatus;
-import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.OutboxStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -12,7 +12,6 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -39,26 +38,17 @@ final class DeferredPort<T> implements InvocationHandler {
     }
 
     /**
-     * The store's parts are requested at startup, so they are deferred too.
+     * The store's parts, such as {@link OutboxStore#bounces}, are requested at startup, so they are deferred too.
      *
-     * @param writeCheck implements {@link OperatorStore#requireWritable}. On MySQL and MariaDB, it builds a store of its own
-     * @param ping implements {@link OperatorStore#ping} without the store, so that loading it is not taken for a slow database
+     * @param ping implements {@link OutboxStore#ping} without the store, so that loading it is not taken for a slow database
      */
-    static OperatorStore store(Opener<OperatorStore> opener, Runnable writeCheck, Runnable ping) {
-        DeferredPort<OperatorStore> whole = new DeferredPort<>(opener);
-        return proxy(OperatorStore.class, (proxy, method, arguments) -> switch (method.getName()) {
-            case "bounces" -> part(BounceRepository.class, whole, OperatorStore::bounces);
-            case "mailboxStatus" -> part(MailboxStatus.class, whole, OperatorStore::mailboxStatus);
-            case "captures" ->
-                Optional.of(part(
-                        CaptureRepository.class,
-                        whole,
-                        store -> store.captures().orElseThrow()));
-            case "alerts" -> part(AlertRepository.class, whole, OperatorStore::alerts);
-            case "requireWritable" -> {
-                writeCheck.run();
-                yield null;
-            }
+    static OutboxStore store(Opener<OutboxStore> opener, Runnable ping) {
+        DeferredPort<OutboxStore> whole = new DeferredPort<>(opener);
+        return proxy(OutboxStore.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "bounces" -> part(BounceRepository.class, whole, OutboxStore::bounces);
+            case "mailboxStatus" -> part(MailboxStatus.class, whole, OutboxStore::mailboxStatus);
+            case "captures" -> part(CaptureRepository.class, whole, OutboxStore::captures);
+            case "alerts" -> part(AlertRepository.class, whole, OutboxStore::alerts);
             case "ping" -> {
                 ping.run();
                 yield null;
@@ -67,7 +57,7 @@ final class DeferredPort<T> implements InvocationHandler {
         });
     }
 
-    private static <P> P part(Class<P> port, DeferredPort<OperatorStore> whole, Function<OperatorStore, P> getter) {
+    private static <P> P part(Class<P> port, DeferredPort<OutboxStore> whole, Function<OutboxStore, P> getter) {
         return proxy(port, new DeferredPort<>(connection -> getter.apply(whole.get(connection))));
     }
 

@@ -1,13 +1,11 @@
 package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.References;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Selects emails for {@link JdbcMailOutbox#search} and the bulk actions, as in
@@ -19,53 +17,48 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class EmailFilter {
 
-    private final Filter conditions;
-    private final @Nullable Instant before;
+    private final EmailQuery query;
 
-    private EmailFilter(Filter conditions, @Nullable Instant before) {
-        this.before = before;
-        this.conditions = conditions;
+    private EmailFilter(EmailQuery query) {
+        this.query = query;
     }
 
     /** Returns the filter that matches every email. */
     public static EmailFilter all() {
-        return new EmailFilter(Filter.ANY, null);
+        return new EmailFilter(EmailQuery.ANY);
     }
 
     /** Matches emails to this whole address, in any case. */
     public EmailFilter recipient(String address) {
         List<String> recipients =
                 List.of(EmailLimits.address("recipient", address).value());
-        return new EmailFilter(
-                new Filter(conditions.kind(), recipients, conditions.reference(), conditions.since()), before);
+        return new EmailFilter(query.to(recipients));
     }
 
     /** Matches emails with exactly this {@link OutgoingEmail#reference}. */
     public EmailFilter reference(String reference) {
         UUID id = References.toId(EmailLimits.line("reference", reference, EmailLimits.MAX_KEY));
-        return new EmailFilter(new Filter(conditions.kind(), conditions.recipients(), id, conditions.since()), before);
+        return new EmailFilter(query.withReference(id));
     }
 
     /** Matches emails with exactly this {@link OutgoingEmail#kind}. */
     public EmailFilter kind(String kind) {
         String checked = EmailLimits.line("kind", kind, EmailLimits.MAX_KEY);
-        return new EmailFilter(
-                new Filter(checked, conditions.recipients(), conditions.reference(), conditions.since()), before);
+        return new EmailFilter(query.ofKind(checked));
     }
 
     /** Matches emails that were enqueued at this time or later. */
     public EmailFilter since(Instant time) {
         Instant checked = EmailLimits.time("since", time);
-        return new EmailFilter(
-                new Filter(conditions.kind(), conditions.recipients(), conditions.reference(), checked), before);
+        return new EmailFilter(query.enqueuedSince(checked));
     }
 
     /** Matches emails that were enqueued before this time. */
     public EmailFilter before(Instant time) {
-        return new EmailFilter(conditions, EmailLimits.time("before", time));
+        return new EmailFilter(query.enqueuedBefore(EmailLimits.time("before", time)));
     }
 
     EmailQuery query() {
-        return EmailQuery.of(conditions).enqueuedBefore(before);
+        return query;
     }
 }

@@ -1,7 +1,7 @@
 package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.EncodedEmail;
-import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
 import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
 import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class EmailWriter {
 
-    private final LibraryStore store;
+    private final OutboxStore store;
     private final LibraryWiring wiring;
     private final boolean keepsSubjects;
     private final EmailEncoder encoder;
     private final ManySiblingsHint manySiblings;
 
-    EmailWriter(LibraryStore store, LibraryWiring wiring, boolean keepsSubjects) {
+    EmailWriter(OutboxStore store, LibraryWiring wiring, boolean keepsSubjects) {
         this.store = store;
         this.wiring = wiring;
         this.keepsSubjects = keepsSubjects;
@@ -66,7 +66,7 @@ final class EmailWriter {
         SiblingEmails siblings = new SiblingEmails(encoded, keepsSubject ? subjectOf(first) : null);
         Optional<MimeMessage> original = email.messageAwaitingId();
         if (original.isEmpty()) {
-            return siblings.addTo(store, connection);
+            return store.add(connection, siblings);
         }
         MessageIds ids = new MessageIds(wiring.sending());
         AddedEmail added = store.addReturningCode(

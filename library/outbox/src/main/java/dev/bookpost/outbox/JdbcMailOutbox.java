@@ -15,7 +15,6 @@ import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.events.ReceiveEventsUseCase;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
-import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BounceReport;
@@ -27,16 +26,14 @@ import dev.bookpost.domain.outbox.CapturedEmails;
 import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.Delivery;
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.desk.StoreFeatures;
 import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
 import dev.bookpost.smtp.outbox.BounceParser;
 import dev.bookpost.smtp.outbox.internal.StoredTraces;
@@ -68,19 +65,19 @@ import org.slf4j.LoggerFactory;
  * a connection and commit their own work. If the database fails, they throw {@link OutboxStoreException}, except for
  * {@link #start}, {@link #drain} and {@link #receiveWebhook}. An invalid address, cursor or limit causes an {@link
  * IllegalArgumentException}.
- *
- * <p>With {@linkplain MailOutbox#builderFor a store of your own}, filtered searches, bulk actions, resending and
- * {@link #suppressions} throw {@link UnsupportedOperationException} unless it implements {@link OperatorStore}.
  */
 @NullMarked
-public abstract class JdbcMailOutbox implements MailOutbox {
+public final class JdbcMailOutbox implements MailOutbox {
 
     private static final int MAX_PAGE = 200;
 
+    /** The operator that the action log shows for an application's own calls. */
+    private static final String APPLICATION = "application@localhost.localdomain";
+
     private final InstantSource clock;
     private final OutboxOptions options;
-    private final LibraryStore store;
-    final Optional<OperatorStore> operatorStore;
+    final OutboxStore store;
+    private final Runnable writeCheck;
     private final LibraryWiring wiring;
     final ProviderWiring providers;
     final OutboxRuntime runtime;
@@ -92,11 +89,12 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     private final Running running = new Running();
     private final FirstEnqueue firstEnqueue = new FirstEnqueue(Duration.ofSeconds(5));
 
-    JdbcMailOutbox(OutboxOptions options, LibraryStore store, LibraryWiring wiring) {
+    JdbcMailOutbox(OutboxOptions options, OutboxDatabase.Opened database, LibraryWiring wiring) {
         this.options = options;
-        this.store = store;
+        store = database.store();
+        writeCheck = database.writeCheck();
         this.wiring = wiring;
-        operatorStore = StoreFeatures.of(store).operatorStore();
+
         clock = wiring.clock();
         JavaxMailCheck.run(JdbcMailOutbox.class.getClassLoader());
         providers = MissingDependencies.explaining(() -> wiring.providers(options, store));
@@ -130,7 +128,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
             return;
         }
         running.close();
-        store.requireWritable();
+        writeCheck.run();
         ContextLoader.run(this::startAdapters);
     }
 
@@ -173,7 +171,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     @Override
     public boolean requeue(UUID id) {
-        return own().wakingUp(translating(() -> store.requeue(id)));
+        return tryRequeue(id) == ActionResult.DONE;
     }
 
     /**
@@ -184,8 +182,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * @param limit the most emails to return, from 1 to 200
      */
     public Page<TrackedMail> list(Set<MailState> states, @Nullable String after, int limit) {
-        Page.Request page = page(after, limit);
-        return translating(() -> store.list(states, page));
+        return search(EmailFilter.all(), states, after, limit);
     }
 
     private static Page.Request page(@Nullable String after, int limit) {
@@ -203,9 +200,6 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      */
     public Page<TrackedMail> search(
             EmailFilter filter, @Nullable Set<MailState> states, @Nullable String after, int limit) {
-        if (filter.query().equals(EmailFilter.all().query())) {
-            return list(states == null ? Set.of(MailState.values()) : states, after, limit); // which every store has
-        }
         Page.Request page = page(after, limit);
         return own().operate(
                         operations -> operations.emails().search(filter.query().in(states), page));
@@ -259,7 +253,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     /** Returns the methods that change this outbox, for a user whose name the console's action log should show. */
     public OutboxActions asOperator(String name) {
-        return new OutboxActions(this, store, name);
+        return new OutboxActions(this, name);
     }
 
     /**
@@ -275,13 +269,11 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     }
 
     private OutboxActions own() {
-        return asOperator(OperatorStore.APPLICATION);
+        return asOperator(APPLICATION);
     }
 
     Operations operationsOf(Operator operator) {
-        OperatorStore desk = operatorStore.orElseThrow(
-                () -> new UnsupportedOperationException("This needs a store that implements OperatorStore"));
-        return new Operations(desk, operator, id -> listeners.publish(OutboxEvent.Type.DISCARDED, id));
+        return new Operations(store, operator, id -> listeners.publish(OutboxEvent.Type.DISCARDED, id));
     }
 
     Optional<AlertChannelCheck> alertCheck() {
@@ -299,13 +291,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     /** Ends a queued or dead email without sending it. Returns false if it is in flight, finished or unknown. */
     public boolean discard(UUID id) {
-        boolean discarded = translating(() -> store.discard(id));
-        if (discarded) {
-            RemovalLog.discarded(List.of(id), 1);
-            listeners.publish(OutboxEvent.Type.DISCARDED, id);
-            wakeUp();
-        }
-        return discarded;
+        return tryDiscard(id) == ActionResult.DONE;
     }
 
     /**
@@ -407,8 +393,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     /** Returns the {@link #delivery} of up to 200 emails by id, leaving out those that have none. */
     public Map<UUID, Delivery> deliveries(Collection<UUID> ids) {
         require(ids.size() <= MAX_PAGE, "At most " + MAX_PAGE + " emails can be read at once");
-        return translating(() -> store.call(
-                outbox -> outbox.deliveries().map(stored -> stored.find(ids)).orElse(Map.of())));
+        return translating(() -> store.call(outbox -> outbox.deliveries().find(ids)));
     }
 
     /** Returns which emails this process stores instead of sending them. */
@@ -424,8 +409,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      */
     public Page<CapturedEmail> listCaptured(@Nullable String after, int limit) {
         Page.Request page = page(after, limit);
-        return translating(() -> captured().map(emails -> emails.list(page)))
-                .orElseGet(() -> new Page<>(List.of(), null));
+        return translating(() -> captured().list(page));
     }
 
     /**
@@ -434,11 +418,11 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * @throws IllegalStateException if it is encrypted with a key that this process does not have
      */
     public Optional<CapturedMessage> readCaptured(UUID id) {
-        return translating(() -> captured().flatMap(emails -> emails.read(id)));
+        return translating(() -> captured().read(id));
     }
 
-    private Optional<CapturedEmails> captured() {
-        return store.captures().map(stored -> new CaptureReader(stored, wiring.key()));
+    private CapturedEmails captured() {
+        return new CaptureReader(store.captures(), wiring.key());
     }
 
     /** Returns the state of the primary provider and then of the fallback, or nothing while no process sends. */

@@ -2,9 +2,9 @@ package dev.bookpost.outbox;
 
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.internal.WrittenEmails;
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.internal.replies.Captures;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ final class Listeners {
     private static final Duration WAIT_AT_SHUTDOWN = Duration.ofSeconds(2);
 
     private final List<OutboxListener> listeners;
-    private final LibraryStore store;
+    private final OutboxStore store;
     private final AtomicBoolean isDropping = new AtomicBoolean();
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
             1,
@@ -42,7 +42,7 @@ final class Listeners {
                     .inheritInheritableThreadLocals(false)
                     .factory());
 
-    Listeners(List<OutboxListener> listeners, LibraryStore store) {
+    Listeners(List<OutboxListener> listeners, OutboxStore store) {
         this.listeners = listeners;
         this.store = store;
         thread.allowCoreThreadTimeOut(true); // so it never has to be shut down

@@ -67,7 +67,7 @@ final class MailLibraryCheck {
 
     private static Mail stored(OutgoingEmail email) {
         String payload =
-                MessageComposer.write(email.validatedCopies().getFirst().content());
+                MessageComposer.write(ValidatedEmails.of(email).getFirst().content());
         return TestEmail.unstored(new UUID(0, 0), "sample", "to@example.com", Locale.ENGLISH, payload);
     }
 }

@@ -1,6 +1,5 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,14 +29,6 @@ public interface MailOutbox extends AutoCloseable {
      */
     static MailOutboxBuilder builder(DataSource dataSource) {
         return new MailOutboxBuilder(dataSource);
-    }
-
-    /**
-     * Returns a builder for an outbox in a store that you implement. That store creates its own tables, so the
-     * builder's schema and migration options do not apply.
-     */
-    static MailOutboxBuilder builderFor(LibraryStore store) {
-        return new MailOutboxBuilder(store);
     }
 
     /**

@@ -6,8 +6,8 @@ import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.domain.outbox.internal.rules.AllowedRecipients;
 import dev.bookpost.http.outbox.internal.webhook.AlertWebhook;
@@ -45,7 +45,7 @@ public final class MailOutboxBuilder {
     private static final int MAX_CONNECTIONS = 100;
 
     private final @Nullable DataSource dataSource;
-    private final @Nullable LibraryStore store;
+    private final @Nullable OutboxStore store;
     private final OutboxOptions.Builder options = new OutboxOptions.Builder();
     private @Nullable String schema;
     private boolean migrate = true;
@@ -71,7 +71,8 @@ public final class MailOutboxBuilder {
         this.store = null;
     }
 
-    MailOutboxBuilder(LibraryStore store) {
+    /** Lets our tests put a store in place of the one that a data source would choose. */
+    MailOutboxBuilder(OutboxStore store) {
         this.dataSource = null;
         this.store = Objects.requireNonNull(store, "store");
     }
@@ -233,25 +234,22 @@ public final class MailOutboxBuilder {
 
     /**
      * Returns whether the schema has all migrations of this version, and this role can use it. It connects to the
-     * database. With a store of your own, the result is always true.
+     * database.
      *
      * @throws OutboxStoreException if the database is unavailable
      */
     public boolean isMigrated() {
-        return dataSource == null
-                || OutboxStoreException.translating(OutboxDatabase.of(dataSource, schema)::isMigrated);
+        return OutboxStoreException.translating(database()::isMigrated);
     }
 
     /**
      * Returns the SQL of the migrations that {@link #build} would apply, for a DBA to review and run. It only reads the migration
-     * history. The result is empty if nothing is pending, or with a store of your own.
+     * history. The result is empty if nothing is pending.
      *
      * @throws OutboxStoreException if the database is unavailable, or the history cannot be read
      */
     public String migrationSql() {
-        return dataSource == null
-                ? ""
-                : OutboxStoreException.translating(OutboxDatabase.of(dataSource, schema)::migrationSql);
+        return OutboxStoreException.translating(database()::migrationSql);
     }
 
     /** Sets how many emails this process sends to a provider at once, from 1 to 100. The default is 4. */
@@ -531,18 +529,8 @@ public final class MailOutboxBuilder {
     }
 
     /**
-     * Does the same as {@link #open}, but declares the earlier name of its result.
-     *
-     * @deprecated Use {@link #open}.
-     */
-    @Deprecated(since = "0.5")
-    public PostgresMailOutbox start() {
-        return (PostgresMailOutbox) open();
-    }
-
-    /**
      * Creates or upgrades the tables, and returns an outbox that does not send until {@link JdbcMailOutbox#start} is
-     * called. Assign it to a {@link JdbcMailOutbox}.
+     * called.
      *
      * @throws OutboxStoreException if a migration fails or, without {@link #skipMigrations}, the database is unavailable
      * @throws IllegalArgumentException if an option is invalid, or the lease is too short for the send deadline
@@ -550,8 +538,7 @@ public final class MailOutboxBuilder {
      *     fallback or is given one
      * @throws UnsupportedDatabaseException if the database is available, but it or its version is not supported
      */
-    @SuppressWarnings("deprecation") // Compiled callers depend on the return type.
-    public PostgresMailOutbox build() {
+    public JdbcMailOutbox build() {
         try (Preloading preloading = new Preloading()) {
             if (store == null) {
                 preloading.start(OutboxDatabase::loadJooq);
@@ -562,8 +549,8 @@ public final class MailOutboxBuilder {
             sending.warnAboutUnencryptedLogins();
             OutboxDatabase.Opened opened = store == null
                     ? OutboxStoreException.translating(() -> openDatabase(preloading))
-                    : new OutboxDatabase.Opened(OptionChecks.ownStore(store, checked), false);
-            PostgresMailOutbox outbox = new PostgresMailOutbox(checked, opened.store(), wiring(sending));
+                    : OutboxDatabase.Opened.unchecked(store);
+            JdbcMailOutbox outbox = new JdbcMailOutbox(checked, opened, wiring(sending));
             MailLibraryCheck.run(sending.composesEmails());
             if (opened.isAvailable()) {
                 outbox.runtime
@@ -590,8 +577,11 @@ public final class MailOutboxBuilder {
                 InstantSource.system());
     }
 
+    private OutboxDatabase database() {
+        return OutboxDatabase.of(Objects.requireNonNull(dataSource), schema);
+    }
+
     private OutboxDatabase.Opened openDatabase(Preloading preloading) {
-        return OutboxDatabase.of(Objects.requireNonNull(dataSource), schema)
-                .open(migrate, migrationDataSource, preloading);
+        return database().open(migrate, migrationDataSource, preloading);
     }
 }

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * Gives an application's message the Message-ID with which it will be sent, so that the application can match replies.
  *
  * <p>After a repeated deduplication key, the message gets the first email's id. It keeps an id that is never sent if
- * that cannot be read, as under SERIALIZABLE or when the PostgreSQL role may not read the tables. With an application's
- * own store, every message keeps an id that is never sent. The sent id also differs if the sending process has another
+ * that cannot be read, as under SERIALIZABLE or when the PostgreSQL role may not read the tables. The sent id also
+ * differs if the sending process has another
  * {@code from} domain, or only one of the two processes combines recipients.
  */
 @NullMarked

@@ -1,7 +1,5 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.application.outbox.internal.OutboxOptions;
-import dev.bookpost.domain.outbox.LibraryStore;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -42,14 +40,5 @@ final class OptionChecks {
                         ? "The secret key is an unresolved ${...} placeholder. Set that variable to your key of at least 32 characters"
                         : "The secret key must have at least 32 characters. Generate one with: openssl rand -hex 32");
         return key;
-    }
-
-    /** Returns an application's own store, unless it could not apply the limit per recipient. */
-    static LibraryStore ownStore(LibraryStore store, OutboxOptions options) {
-        EmailLimits.require(
-                options.recipientLimit().max() == null
-                        || store.call(outbox -> outbox.tally().isPresent()),
-                "maxPerRecipient needs a store that implements OutboxRepository.tally()");
-        return store;
     }
 }

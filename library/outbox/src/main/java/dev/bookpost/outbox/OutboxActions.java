@@ -1,6 +1,5 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.application.outbox.internal.operations.ActionLog;
 import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
@@ -11,11 +10,9 @@ import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
 import dev.bookpost.wiring.outbox.internal.EmailPreviews;
@@ -33,29 +30,22 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class OutboxActions {
     private final JdbcMailOutbox outbox;
-    private final LibraryStore store;
     private final Operator operator;
 
-    OutboxActions(JdbcMailOutbox outbox, LibraryStore store, String name) {
+    OutboxActions(JdbcMailOutbox outbox, String name) {
         this.outbox = outbox;
-        this.store = store;
+
         operator = new Operator(Objects.requireNonNull(name, "name"), true, true);
     }
 
     /** Retries a dead email, as {@link JdbcMailOutbox#tryRequeue} does. */
     public ActionResult tryRequeue(UUID id) {
-        return wakingUp(
-                hasDesk()
-                        ? operate(operations -> operations.control().requeue(id, false))
-                        : resultWithoutDesk(id, outbox.requeue(id)));
+        return wakingUp(operate(operations -> operations.control().requeue(id, false)));
     }
 
     /** Ends an email, as {@link JdbcMailOutbox#tryDiscard} does. */
     public ActionResult tryDiscard(UUID id) {
-        return wakingUp(
-                hasDesk()
-                        ? operate(operations -> operations.control().discard(id))
-                        : resultWithoutDesk(id, outbox.discard(id)));
+        return wakingUp(operate(operations -> operations.control().discard(id)));
     }
 
     /** Queues a copy of an email, as {@link JdbcMailOutbox#resend(UUID)} does. */
@@ -83,18 +73,9 @@ public final class OutboxActions {
         }));
     }
 
-    /** A store that is no {@link OperatorStore} does not say why it refused. */
-    private ActionResult resultWithoutDesk(UUID id, boolean isDone) {
-        if (isDone) {
-            return ActionResult.DONE;
-        }
-        return outbox.status(id).isPresent() ? ActionResult.WRONG_STATE : ActionResult.NOT_FOUND;
-    }
-
     /** Retries dead emails, as {@link JdbcMailOutbox#requeueAll} does. */
     public BulkResult requeueAll(EmailFilter filter, @Nullable Reason reason, boolean dryRun) {
-        EmailQuery query = filter.query();
-        DeadBatches dead = new DeadBatches(new DeadFilter(query.filter(), null, reason, null), query.before());
+        DeadBatches dead = new DeadBatches(new DeadFilter(filter.query().withReason(reason), null));
         return wakingUp(operate(operations -> dead.requeue(operations, dryRun, Integer.MAX_VALUE)));
     }
 
@@ -141,31 +122,24 @@ public final class OutboxActions {
     }
 
     private void setPaused(boolean paused) {
-        OutboxStoreException.run(
-                hasDesk()
-                        ? () -> outbox.operationsOf(operator).control().setPaused(paused)
-                        : () -> store.setPaused(paused));
+        OutboxStoreException.run(() -> outbox.operationsOf(operator).control().setPaused(paused));
     }
 
     /** Allows emails to an address again, as {@link JdbcMailOutbox#liftSuppression} does. */
     public boolean liftSuppression(String address) {
         EmailAddress checked = EmailLimits.address("address", address);
-        return hasDesk()
-                ? operate(operations -> operations.suppressed().lift(checked))
-                : OutboxStoreException.translating(() -> store.liftSuppression(checked));
+        return operate(operations -> operations.suppressed().lift(checked));
     }
 
     /** Erases an address, as {@link JdbcMailOutbox#erase} does. */
     public void erase(String address) {
         EmailAddress checked = EmailLimits.address("address", address);
         OutboxStoreException.run(() -> {
-            Optional<UUID> oldest = Optional.empty();
-            if (hasDesk()) { // first, so that erasing the operator's own address reaches this entry
-                Operations operations = outbox.operationsOf(operator);
-                operations.log().add(ActionLog.OtherChange.ERASED);
-                oldest = operations.emails().oldestTo(checked);
-            }
-            store.erase(checked);
+            Operations operations = outbox.operationsOf(operator);
+            // This comes first, so that erasing the operator's own address reaches the entry.
+            operations.log().add(LoggedAction.ERASED);
+            Optional<UUID> oldest = operations.emails().oldestTo(checked);
+            outbox.store.erase(checked);
             RemovalLog.erasedAddress(oldest);
         });
         outbox.wakeUp();
@@ -175,10 +149,6 @@ public final class OutboxActions {
     <R> R wakingUp(R result) {
         outbox.wakeUp();
         return result;
-    }
-
-    private boolean hasDesk() {
-        return outbox.operatorStore.isPresent();
     }
 
     <R> R operate(Function<Operations, R> work) {

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.http.outbox.internal.standalone.ConsoleRequest;
 import dev.bookpost.http.outbox.internal.standalone.PasswordGate;
 import dev.bookpost.http.outbox.internal.standalone.StandaloneConsole;
@@ -201,7 +200,7 @@ public final class OutboxConsole {
          * Returns the console.
          *
          * @throws IllegalStateException unless exactly one way to sign in was chosen
-         * @throws UnsupportedOperationException if the outbox has a store of its own that is no {@link OperatorStore}
+         * @throws UnsupportedOperationException if the outbox has a store of its own that is no {@link OutboxStore}
          */
         public OutboxConsole build() {
             if ((gate == null) != isBehindOwnLogin) {

@@ -7,8 +7,7 @@ import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.db.schema.internal.DatabaseKind;
 import dev.bookpost.db.schema.internal.PrefixedMigrations;
-import dev.bookpost.domain.outbox.LibraryStore;
-import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.ApplicationSchema;
@@ -46,8 +45,17 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
     /** The classes of jOOQ refer to each other, so two threads that initialize them can deadlock. */
     private static final Object LOADING_JOOQ = new Object();
 
-    /** @param isAvailable whether the database is known to be available, so that using the store will not hold up a start */
-    record Opened(LibraryStore store, boolean isAvailable) {}
+    /**
+     * @param writeCheck throws if a privilege or a setting would stop sending. An unavailable database passes
+     * @param isAvailable whether the database is known to be available, so that using the store will not hold up a start
+     */
+    record Opened(OutboxStore store, Runnable writeCheck, boolean isAvailable) {
+
+        /** Takes a store whose database is not asked anything at the start. */
+        static Opened unchecked(OutboxStore store) {
+            return new Opened(store, () -> {}, false);
+        }
+    }
 
     /** @param name the connection's database on MySQL and MariaDB, and otherwise its schema. Except on PostgreSQL, the tables are there */
     private record Detected(DatabaseKind kind, @Nullable String name) {
@@ -106,11 +114,9 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
                     .warn("Starting without checking the database: {}", e.getMessage());
             // Every store needs much the same classes of jOOQ, and creating one does not connect.
             preloading.start(() -> store(new Detected(DatabaseKind.POSTGRESQL, null)));
-            OperatorStore deferred = DeferredPort.store(
-                    connection -> store(connection == null ? detect() : detectForCaller(connection)),
-                    () -> {}, // starting must not wait for the database
-                    this::ping);
-            return new Opened(deferred, false);
+            OutboxStore deferred = DeferredPort.store(
+                    connection -> store(connection == null ? detect() : detectForCaller(connection)), this::ping);
+            return Opened.unchecked(deferred);
         }
         if (database.kind() != DatabaseKind.POSTGRESQL) {
             migrations(dataSource, database); // checks the names, which must not wait for the first call
@@ -118,16 +124,17 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
         // Loading jOOQ is the longest step of a start, so the other steps use plain JDBC and run meanwhile.
         // If the loading fails, the first call fails with the cause.
         preloading.start(() -> store(database));
-        return new Opened(outsideTransaction(() -> open(database, migrate, privileged)), true);
+        return new Opened(
+                outsideTransaction(() -> open(database, migrate, privileged)), () -> requireWritable(database), true);
     }
 
-    private LibraryStore open(Detected database, boolean migrate, @Nullable DataSource privileged) {
+    private OutboxStore open(Detected database, boolean migrate, @Nullable DataSource privileged) {
         if (migrate) {
             migrate(database, privileged);
         } else if (database.kind() == DatabaseKind.POSTGRESQL) {
             Migrator.warnAboutOtherRoles(dataSource, schema);
         }
-        return DeferredPort.store(connection -> store(database), () -> requireWritable(database), this::ping);
+        return DeferredPort.store(connection -> store(database), this::ping);
     }
 
     private void ping() {
@@ -184,7 +191,7 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
         }
     }
 
-    private OperatorStore store(Detected database) {
+    private OutboxStore store(Detected database) {
         synchronized (LOADING_JOOQ) {
             loadJooq();
             return switch (database.kind()) {

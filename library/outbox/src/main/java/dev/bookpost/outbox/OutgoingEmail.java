@@ -326,26 +326,6 @@ public final class OutgoingEmail {
         require(complete == null, "The content of a complete message cannot be changed");
     }
 
-    /**
-     * Checks that the email is complete, and returns a snapshot of the email to its first recipient.
-     *
-     * @deprecated This leaves out the Cc and Bcc recipients. Use {@link #validatedCopies}.
-     */
-    @Deprecated(since = "0.5")
-    public NewMessage validated() {
-        return submissions().getFirst().message();
-    }
-
-    /**
-     * Returns a snapshot of the email to each recipient, for implementations of {@link MailOutbox}.
-     *
-     * @throws IllegalArgumentException if the subject or the body is missing, or the email would expire before it is
-     *     due
-     */
-    public List<NewMessage> validatedCopies() {
-        return submissions().stream().map(Submission::message).toList();
-    }
-
     /** Returns the application's message, if this is the email to its first recipient and the outbox chooses its Message-ID. */
     Optional<MimeMessage> messageAwaitingId() {
         return Optional.ofNullable(complete)

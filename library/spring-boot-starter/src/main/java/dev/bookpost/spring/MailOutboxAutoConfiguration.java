@@ -8,7 +8,6 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServerSource;
 import dev.bookpost.outbox.OutboxMetrics;
 import dev.bookpost.outbox.OutboxTracing;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.smtp.outbox.OAuthTokens;
 import dev.bookpost.spring.internal.actuator.MailOutboxEndpoint;
 import dev.bookpost.spring.internal.async.AsyncMailPostProcessor;
@@ -136,7 +135,7 @@ public class MailOutboxAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(MailOutbox.class)
     @SuppressWarnings("deprecation") // This type can be injected under either name.
-    PostgresMailOutbox bookpostMailOutbox(
+    JdbcMailOutbox bookpostMailOutbox(
             OutboxConnections connections, MailSenders senders, OutboxActivation activation, ApplicationContext context)
             throws SQLException {
         OutboxProperties properties = OutboxProperties.of(context.getEnvironment());

@@ -3,7 +3,6 @@ package dev.bookpost.spring;
 import dev.bookpost.domain.outbox.internal.runtime.Causes;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.outbox.UnsupportedDatabaseException;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
 import dev.bookpost.spring.internal.config.Switch;
@@ -22,7 +21,7 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
 
     @SuppressWarnings("deprecation") // Applications may still inject the earlier name.
     private static final Set<Class<?>> OUTBOX_BEANS =
-            Set.of(TransactionalOutbox.class, MailOutbox.class, JdbcMailOutbox.class, PostgresMailOutbox.class);
+            Set.of(TransactionalOutbox.class, MailOutbox.class, JdbcMailOutbox.class);
 
     private final Environment environment;
 

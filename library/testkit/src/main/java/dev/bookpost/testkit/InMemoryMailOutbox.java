@@ -2,6 +2,7 @@ package dev.bookpost.testkit;
 
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.SendDueUseCase;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
@@ -16,6 +17,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.ValidatedEmails;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import java.sql.Connection;
 import java.time.Duration;
@@ -80,7 +82,7 @@ public final class InMemoryMailOutbox implements MailOutbox {
 
     @Override
     public synchronized UUID enqueue(@Nullable Connection connection, OutgoingEmail email) {
-        List<NewMessage> siblings = email.validatedCopies();
+        List<NewMessage> siblings = ValidatedEmails.of(email);
         UUID earlier = byDedupKey.get(siblings.getFirst().dedupKey());
         return earlier != null
                 ? earlier
@@ -185,8 +187,8 @@ public final class InMemoryMailOutbox implements MailOutbox {
 
     @Override
     public synchronized int sendDue() {
-        int sent =
-                new SendDueUseCase(store, gateway, RULES, DispatcherSettings.DEFAULT, new DispatchObserver() {}).run();
+        int sent = new SendDueUseCase(store, RULES, DispatcherSettings.DEFAULT, new DispatchObserver() {})
+                .run(Providers.unnamed(gateway), null);
         for (UUID id : entries.keySet()) {
             MailState state = store.get(id).progress().state();
             if (state != MailState.PENDING && state != MailState.DEAD) {

@@ -1,5 +1,8 @@
 package dev.bookpost.testkit;
 
+import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
@@ -7,13 +10,18 @@ import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.RecipientTally;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +49,8 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
     private boolean away;
     private RelayState relay;
     private Instant retryAt;
+    private final WaitRepository waits = new InMemoryWaits(this, new LinkedHashMap<>());
+    private final DeliveryRepository deliveries = new InMemoryDeliveries(this);
 
     public InMemoryOutbox() {}
 
@@ -54,6 +64,16 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
 
     synchronized Instant nextAttemptAt(UUID id) {
         return rows.get(id).nextAttemptAt();
+    }
+
+    synchronized WaitRepository.Position positionOf(UUID id) {
+        return new WaitRepository.Position(rows.get(id).bulk(), rows.get(id).seq());
+    }
+
+    synchronized Stream<Mail> unfinished() {
+        return rows.values().stream()
+                .filter(row -> row.isLive() || row.mail().progress().state() == MailState.DEAD)
+                .map(this::read);
     }
 
     public synchronized UUID add(NewMail mail) {
@@ -134,7 +154,7 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
     }
 
     @Override
-    public Optional<Mail> lockLost() {
+    public Optional<Mail> lockAbandoned() {
         return due().filter(row -> row.mail().isLeased()).findFirst().map(this::read);
     }
 
@@ -219,8 +239,77 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
     }
 
     @Override
-    public Instant report(UUID dispatcher, RelayState relayState, String lastError) {
-        relay = relayState;
-        return retryAt;
+    public HeartbeatReply report(UUID dispatcher, DispatcherReport report) {
+        relay = report.state();
+        return HeartbeatReply.of(retryAt);
+    }
+
+    /** It always asks for a full report, which costs nothing here. */
+    @Override
+    public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant lastRetryAt, Duration extraLifetime) {
+        return Optional.empty();
+    }
+
+    /** No email becomes due by waiting, because the clock stands still. */
+    @Override
+    public Optional<Duration> timeUntilNextDue() {
+        return Optional.empty();
+    }
+
+    @Override
+    public OutboxRepository skippingDomains(Set<String> domains) {
+        return this;
+    }
+
+    /** All contents are already in memory. */
+    @Override
+    public OutboxRepository within(ClaimLimits limits) {
+        return this;
+    }
+
+    @Override
+    public Set<UUID> findRevoked(Map<UUID, UUID> leases) {
+        Map<UUID, UUID> stored = lockLeased(leases.keySet());
+        return leases.keySet().stream()
+                .filter(id -> !leases.get(id).equals(stored.get(id)))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void keepPublished(Collection<Mail> mails, Duration delay) {
+        mails.forEach(mail -> rows.computeIfPresent(
+                mail.id(), (id, row) -> new Row(row.seq(), row.group(), row.bulk(), now.plus(delay), row.mail())));
+    }
+
+    /** Saving never fails here, so nothing has to be deleted instead. */
+    @Override
+    public boolean deleteWithoutHistory(UUID id) {
+        return false;
+    }
+
+    /** A suppression is never lifted here. */
+    @Override
+    public boolean isOnlyRefused(String recipient) {
+        return false;
+    }
+
+    @Override
+    public WaitRepository waits() {
+        return waits;
+    }
+
+    @Override
+    public DeliveryRepository deliveries() {
+        return deliveries;
+    }
+
+    @Override
+    public RecipientTally tally() {
+        throw new UnsupportedOperationException("An outbox in memory has no limit per recipient");
+    }
+
+    @Override
+    public ResendRepository resends() {
+        throw new UnsupportedOperationException("An outbox in memory keeps no contents");
     }
 }

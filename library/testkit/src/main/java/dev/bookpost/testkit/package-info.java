@@ -10,8 +10,5 @@
  * }</pre>
  *
  * <p>In a Spring Boot test, add {@link RecordEmails} and inject the {@link RecordingGateway}.
- *
- * <p>The other types are for those who extend the outbox. {@link OutboxContract} tests a store of your own,
- * {@link InMemoryOutbox} is such a store, and {@link FakeGateway} returns any outcome that you script.
  */
 package dev.bookpost.testkit;

@@ -4,9 +4,11 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.ClaimEmailsUseCase;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
+import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
-import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.store.IdleEmails;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
@@ -111,15 +114,18 @@ final class MysqlBench {
         IdleEmails.insert(pool, "PENDING", others);
         DSL.using(pool, site.product).fetch("analyze table bookpost_email");
         return new ClaimEmailsUseCase(
-                new MysqlOutboxStore(pool, site.product, "bookpost_"),
-                new FakeGateway(),
+                new MysqlOutboxStore(
+                        pool, site.product, DSL.using(pool, site.product).fetchValue(DSL.currentSchema()), "bookpost_"),
+                ClaimSource.QUEUE,
                 RULES,
                 new DispatchObserver() {});
     }
 
     private static double time(ClaimEmailsUseCase claims) {
         long begin = System.nanoTime();
-        int claimed = claims.claimDue(BATCH).leased().size();
+        int claimed = claims.claimDue(BATCH, Set.of(), new ProviderAssignments(List.of(), null, new HeldEmails()))
+                .leased()
+                .size();
         double millis = (System.nanoTime() - begin) / 1e6;
         BenchRun.check(claimed == BATCH, "A claim took " + claimed + " emails instead of " + BATCH);
         return millis;

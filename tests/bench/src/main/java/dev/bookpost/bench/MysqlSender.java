@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.kagkarlsson.scheduler.serializer.Serializer;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.outbox.ValidatedEmails;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ final class MysqlSender implements AutoCloseable {
     /** The keys ascend like the outbox's, because random ones would scatter db-scheduler's reads and writes. */
     private void addTasks(Connection connection, int emails) throws SQLException {
         byte[] task = Serializer.DEFAULT_JAVA_SERIALIZER.serialize(MessageComposer.write(
-                MysqlPeer.email().validatedCopies().getFirst().content()));
+                ValidatedEmails.of(MysqlPeer.email()).getFirst().content()));
         backlogNumber++;
         try (PreparedStatement insert = connection.prepareStatement(ADD_TASK)) {
             connection.setAutoCommit(false);

@@ -4,19 +4,25 @@ import dev.bookpost.application.outbox.ClaimEmailsUseCase;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.Providers;
+import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
+import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.persistence.Database;
+import dev.bookpost.outbox.ValidatedEmails;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.outbox.MessageComposer;
-import dev.bookpost.testkit.FakeGateway;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -42,11 +48,14 @@ final class OutboxBench {
     static void latency(BenchRun run) throws IOException, InterruptedException {
         try (Installation site = new Installation(run);
                 Dispatcher dispatcher = new Dispatcher(
-                        new Database(site.pool).outboxTransactions(),
-                        site.bookingGateway(),
+                        new JooqOutboxStore(site.pool, null),
                         RULES,
+                        null,
                         DispatcherSettings.DEFAULT,
-                        NO_OBSERVER)) {
+                        NO_OBSERVER,
+                        Providers.unnamed(site.bookingGateway()),
+                        () -> false,
+                        InstantSource.system())) {
             dispatcher.start();
             site.enqueue(run.size(10_000));
             site.sink.await(run.size(10_000));
@@ -83,8 +92,11 @@ final class OutboxBench {
 
     private static double timeClaim(Installation site) {
         long begin = System.nanoTime();
-        new ClaimEmailsUseCase(new Database(site.pool).outboxTransactions(), new FakeGateway(), RULES, NO_OBSERVER)
-                .claimDue(DispatcherSettings.DEFAULT.batch());
+        new ClaimEmailsUseCase(new JooqOutboxStore(site.pool, null), ClaimSource.QUEUE, RULES, NO_OBSERVER)
+                .claimDue(
+                        DispatcherSettings.DEFAULT.batch(),
+                        Set.of(),
+                        new ProviderAssignments(List.of(), null, new HeldEmails()));
         return (System.nanoTime() - begin) / 1e6;
     }
 
@@ -109,7 +121,7 @@ final class OutboxBench {
                 .text("Thanks for signing up. ".repeat(20))
                 .reference("user:42");
         String payload =
-                MessageComposer.write(email.get().validatedCopies().getFirst().content());
+                MessageComposer.write(ValidatedEmails.of(email.get()).getFirst().content());
         List<Double> library = new ArrayList<>();
         List<Double> plain = new ArrayList<>();
         for (int i = 0; i < times; i++) {

@@ -12,7 +12,7 @@ public final class TestService {
     private TestService() {}
 
     public static Bookpost start(Settings settings, Inbox inbox, Clock clock) {
-        return new Bookpost(settings, inbox, null, null, clock, new Argon2Passwords(KIBIBYTES));
+        return new Bookpost(settings, inbox, null, clock, new Argon2Passwords(KIBIBYTES));
     }
 
     public static void setEventWebhook(Settings settings, URI url, String secret) {

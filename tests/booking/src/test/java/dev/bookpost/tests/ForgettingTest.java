@@ -12,6 +12,7 @@ import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.persistence.Database;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,12 +95,12 @@ class ForgettingTest {
                 + "interval '31 days' where seq > (select min(seq) from email_outbox)");
         Mails mails = new Mails(transactions, (mail, part) -> Optional.empty(), null);
 
-        mails.forget(Instant.now().minus(Duration.ofDays(30)));
+        new JooqOutboxStore(TestDatabase.shared(), null).applyRetention(Duration.ofDays(30), 500);
         assertThat(TestDatabase.<String>get("select state from email order by seq"))
                 .containsExactly("PENDING", "DISCARDED", "DISCARDED");
 
         TestDatabase.run("update email_history set finished_at = now() - interval '31 days'");
-        mails.forget(Instant.now().minus(Duration.ofDays(30)));
+        new JooqOutboxStore(TestDatabase.shared(), null).applyRetention(Duration.ofDays(30), 500);
         assertThat(TestDatabase.<String>get("select state from email")).containsExactly("PENDING");
     }
 }

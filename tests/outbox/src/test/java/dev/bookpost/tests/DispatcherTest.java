@@ -10,8 +10,9 @@ import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherClock;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.application.outbox.Providers;
-import dev.bookpost.application.outbox.SendEmailUseCase;
 import dev.bookpost.application.outbox.SendResult;
+import dev.bookpost.application.outbox.TestDispatch;
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailRules;
@@ -24,13 +25,16 @@ import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome.Published;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.testkit.InMemoryOutbox;
 import dev.bookpost.testkit.OutboxContract;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,7 +58,7 @@ class DispatcherTest {
 
     private Dispatcher dispatcher(MailRules rules, Duration poll) {
         DispatcherSettings settings = new DispatcherSettings(4, 20, poll, Duration.ofSeconds(1), MOMENT);
-        return new Dispatcher(outbox, gateway, rules, settings, new DispatchObserver() {});
+        return TestDispatch.dispatcher(outbox, gateway, rules, settings, new DispatchObserver() {});
     }
 
     private DispatcherClock useSimulatedClock() {
@@ -82,7 +86,7 @@ class DispatcherTest {
     void an_idle_check_that_always_fails_stops_nothing() {
         AtomicInteger checks = new AtomicInteger();
         DispatcherSettings settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(1), MOMENT);
-        dispatcher = new Dispatcher(outbox, RULES, settings, new DispatchObserver() {}, Providers.unnamed(gateway), () -> {
+        dispatcher = TestDispatch.dispatcher(outbox, RULES, settings, new DispatchObserver() {}, Providers.unnamed(gateway), () -> {
             throw new IllegalStateException("Check " + checks.incrementAndGet() + " failed");
         }, InstantSource.system());
         dispatcher.start();
@@ -131,6 +135,11 @@ class DispatcherTest {
     void a_result_is_kept_while_the_database_is_away() {
         AtomicInteger failures = new AtomicInteger();
         OutboxTransactions counting = new OutboxTransactions() {
+@Override
+public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
+ return Optional.empty();
+}
+
             @Override
             public <R> R call(Function<OutboxRepository, R> work) {
                 try {
@@ -142,7 +151,7 @@ class DispatcherTest {
             }
         };
         DispatcherSettings settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(1), MOMENT);
-        dispatcher = new Dispatcher(counting, gateway, RULES, settings, new DispatchObserver() {});
+        dispatcher = TestDispatch.dispatcher(counting, gateway, RULES, settings, new DispatchObserver() {});
         gateway.answerWith(mail -> {
             outbox.setAway(true);
             return new FakeGateway().send(mail);
@@ -175,7 +184,7 @@ class DispatcherTest {
                 }
             }
         };
-        dispatcher = new Dispatcher(outbox, gateway, RULES, DispatcherSettings.DEFAULT, broken);
+        dispatcher = TestDispatch.dispatcher(outbox, gateway, RULES, DispatcherSettings.DEFAULT, broken);
         List<UUID> mails = add(2, "group");
         dispatcher.start();
         untilSent(mails);
@@ -217,7 +226,7 @@ class DispatcherTest {
                 tx.save(List.of(mail.with(OutboxContract.leased(UUID.randomUUID()))));
                 return null;
             });
-            return new Published();
+            return new Published(null);
         });
         dispatcher.start();
         Eventually.until(() -> gateway.given().size() == 3);
@@ -250,8 +259,8 @@ class DispatcherTest {
 
         add(1, null);
         DispatchObserver observer = new DispatchObserver() {};
-        ClaimedEmail email = new ClaimEmailsUseCase(outbox, gateway, tooShort, observer).claimDue(1).leased().getFirst();
-        SendResult result = new SendEmailUseCase(gateway, tooShort, DispatcherSettings.DEFAULT, observer).send(email);
+        ClaimedEmail email = TestDispatch.claimDue(new ClaimEmailsUseCase(outbox, ClaimSource.QUEUE, tooShort, observer), 1).leased().getFirst();
+        SendResult result = TestDispatch.sender(gateway, tooShort, DispatcherSettings.DEFAULT, observer).send(email);
         assertThat(result.mail().progress().state()).isEqualTo(MailState.PENDING);
         assertThat(gateway.given()).isEmpty();
     }

@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.TestDispatch;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
@@ -85,7 +86,7 @@ class StrangersTest {
                 address, STUDIO, new BookpostComposer(STUDIO, STUDIO.domain(), "https://hangang.example", () -> null), SETTINGS.sendDeadline(),
                 SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO), SmtpProvider.of(address));
         MailRules rules = new MailRules(Duration.ofMinutes(1), 3, Duration.ofSeconds(1));
-        dispatcher = new Dispatcher(
+        dispatcher = TestDispatch.dispatcher(
                 new JooqOutboxStore(pool, null), gateway, rules, SETTINGS, observer);
         dispatcher.start();
     }

@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.persistence.Database;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.testkit.OutboxContract;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +41,7 @@ class JooqOutboxTest extends OutboxContract {
 
     @Override
     protected OutboxTransactions outbox() {
-        return DATABASE.outboxTransactions();
+        return new JooqOutboxStore(DATABASE.dataSource(), DATABASE.schema());
     }
 
     @Override
@@ -175,7 +176,7 @@ class JooqOutboxTest extends OutboxContract {
                         new Greeting("민지"), now.plus(MINUTE.multipliedBy(30)), null));
                 return null;
             });
-            List<Mail> due = database.outboxTransactions().call(outbox -> outbox.lockDue(10));
+            List<Mail> due = new JooqOutboxStore(database.dataSource(), database.schema()).call(outbox -> outbox.lockDue(10));
             assertThat(due).isEmpty();
         }
     }

@@ -3,12 +3,14 @@ package dev.bookpost.tests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.DispatchObserver;
-import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.Providers;
+import dev.bookpost.application.outbox.TestDispatch;
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.bootstrap.KafkaServer;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
@@ -19,6 +21,7 @@ import dev.bookpost.kafka.outbox.KafkaMailPublisher;
 import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.kafka.outbox.TopicLayout;
 import dev.bookpost.persistence.Database;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.testkit.OutboxContract;
 import java.io.IOException;
@@ -63,7 +66,7 @@ class KafkaTest {
     private static KafkaServer broker;
     private static Topic topic;
 
-    private final OutboxTransactions outbox = DATABASE.outboxTransactions();
+    private final OutboxTransactions outbox = new JooqOutboxStore(DATABASE.dataSource(), DATABASE.schema());
     private final FakeGateway relay = new FakeGateway();
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
@@ -172,15 +175,15 @@ class KafkaTest {
         add("greeting");
         TestDatabase.run("update email_outbox set republish_count = %d, published_at = now() - interval '%d minutes'"
                 .formatted(republished, minutes));
-        assertThat(claim(keep(new KafkaMailPublisher(topic)))).hasSize(claimed);
+        assertThat(claim(keep(new KafkaMailPublisher(topic, MailRules.CHECK_PUBLICATION_AFTER)))).hasSize(claimed);
     }
 
     @Test
     void a_broker_name_that_does_not_resolve_is_reported_and_stops_nothing() {
         Topic nowhere = keep(topic("mails", "kafka.invalid:9092", "group", TopicLayout.DEFAULT));
         for (MailGateway gateway :
-                List.of(keep(new KafkaMailPublisher(nowhere)), keep(new KafkaMailConsumer(nowhere, relay)))) {
-            assertThat(claim(gateway)).isEmpty();
+                List.of(keep(new KafkaMailPublisher(nowhere, MailRules.CHECK_PUBLICATION_AFTER)), keep(new KafkaMailConsumer(nowhere, relay)))) {
+            assertThat(claim((ClaimSource) gateway)).isEmpty();
             Eventually.until(() -> gateway.problem().isPresent());
             assertThat(gateway.problem().orElseThrow().why()).isEqualTo(RelayState.KAFKA_UNAVAILABLE);
         }
@@ -209,8 +212,8 @@ class KafkaTest {
         Topic onePartition = keep(topic("one-partition"));
         add("locked");
         add("free");
-        List<Mail> mails = claim(new FakeGateway());
-        KafkaMailPublisher publisher = keep(new KafkaMailPublisher(onePartition));
+        List<Mail> mails = claim(ClaimSource.QUEUE);
+        KafkaMailPublisher publisher = keep(new KafkaMailPublisher(onePartition, MailRules.CHECK_PUBLICATION_AFTER));
         mails.forEach(publisher::send);
 
         KafkaMailConsumer consumer = keep(new KafkaMailConsumer(onePartition, relay));
@@ -233,7 +236,7 @@ class KafkaTest {
             stranger.send(new ProducerRecord<>("one-partition", "Hello?")).get();
         }
         add("greeting");
-        claim(new FakeGateway()).forEach(keep(new KafkaMailPublisher(onePartition))::send);
+        claim(ClaimSource.QUEUE).forEach(keep(new KafkaMailPublisher(onePartition, MailRules.CHECK_PUBLICATION_AFTER))::send);
         KafkaMailConsumer consumer = keep(new KafkaMailConsumer(onePartition, relay));
         Eventually.until(() -> !claim(consumer).isEmpty());
     }
@@ -241,7 +244,7 @@ class KafkaTest {
     @Test
     void mails_wait_uncounted_while_the_broker_is_away() throws Exception {
         Topic impatient = keep(topic("mails", broker.address(), "group", TopicLayout.DEFAULT, Duration.ofSeconds(6)));
-        start(keep(new KafkaMailPublisher(impatient)));
+        start(keep(new KafkaMailPublisher(impatient, MailRules.CHECK_PUBLICATION_AFTER)));
         add("before");
         untilStatesAre("PUBLISHED");
         signalBroker("-STOP");
@@ -276,9 +279,9 @@ class KafkaTest {
     }
 
     /** What a dispatcher does before it sends. */
-    private List<Mail> claim(MailGateway gateway) {
+    private List<Mail> claim(ClaimSource source) {
         return outbox.call(tx -> {
-            List<Mail> claimed = gateway.lockDue(tx, 10).stream()
+            List<Mail> claimed = source.lockDue(tx, 10).stream()
                     .map(mail -> mail.with(RULES.onClaim(mail, UUID.randomUUID())))
                     .toList();
             tx.save(claimed);
@@ -294,16 +297,17 @@ class KafkaTest {
     }
 
     private void startPublisher() {
-        start(keep(new KafkaMailPublisher(topic)));
+        start(keep(new KafkaMailPublisher(topic, MailRules.CHECK_PUBLICATION_AFTER)));
     }
 
     private void startConsumer() {
         start(keep(new KafkaMailConsumer(topic, relay)));
     }
 
-    private void start(MailGateway gateway) {
+    private <G extends MailGateway & ClaimSource> void start(G gateway) {
         DispatcherSettings settings = new DispatcherSettings(4, 20, MOMENT, DEADLINE, MOMENT);
-        keep(new Dispatcher(outbox, gateway, RULES, settings, new DispatchObserver() {})).start();
+        keep(TestDispatch.dispatcher(outbox, RULES, settings, new DispatchObserver() {},
+                Providers.unnamed(gateway).claimingFrom(gateway))).start();
     }
 
     private <T extends AutoCloseable> T keep(T part) {

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
@@ -86,10 +87,10 @@ final class HeadlinePromises {
         int waiting = (int) store.queued().count();
         Stats stats = new Stats(waiting, 0, 0, 0, 0, 0, store.pausedSince != null, new Relay(state, null, null), null);
         return new Headline(
-                MailFlow.of(new OperatorRepository.Overview(stats, 0, 0, waiting, 0, 0, 0, 0, List.of(), List.of())),
+                MailFlow.of(new OperatorRepository.Overview(
+                        stats, 0, 0, waiting, 0, 0, 0, 0, List.of(), List.of(), new DeliveryFigures(0, 0, List.of()))),
                 store.delayed(),
-                store.readProblems(all -> Losses.since(all, store.now().minus(Headline.PERIOD)))
-                        .orElseThrow(),
+                store.readProblems(all -> Losses.since(all, store.now().minus(Headline.PERIOD))),
                 OpenLosses.NONE, // they can only turn a green headline amber
                 false);
     }

@@ -119,7 +119,7 @@ class RecoveryOrderSimulationTest extends SimulationFixture {
         List<Mail> asleep = emails.stream()
                 .map(email -> email.stored.with(email.stored.progress().waitingFor(ofMinutes(30))))
                 .toList();
-        simulation.store.waits().orElseThrow().save(asleep, new WaitRepository.Wait("QUOTA", party));
+        simulation.store.waits().save(asleep, new WaitRepository.Wait("QUOTA", party));
     }
 
     /**
@@ -146,7 +146,7 @@ class RecoveryOrderSimulationTest extends SimulationFixture {
     }
 
     private void claimWithReplyAt(int step, List<SimulatedEmail> due) {
-        WaitRepository waits = simulation.store.waits().orElseThrow();
+        SimulatedWaits waits = simulation.store.waits();
         due.forEach(email -> waits.wake(email.id));
         AtomicInteger steps = new AtomicInteger();
         simulation.store.atEachStep = () -> {

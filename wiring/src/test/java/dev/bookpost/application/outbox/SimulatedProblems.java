@@ -4,12 +4,13 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.internal.health.DelayRule;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
+import dev.bookpost.domain.outbox.internal.health.ResendDeadlines;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredList;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -72,7 +74,7 @@ final class SimulatedProblems implements ProblemRepository {
 
     /** The simulation has no operator. */
     @Override
-    public int countResentOrDiscardedAfter(Instant time, OperatorRepository.Act.Kind kind) {
+    public int countResentOrDiscardedAfter(Instant time, LoggedAction kind) {
         return 0;
     }
 
@@ -165,5 +167,27 @@ final class SimulatedProblems implements ProblemRepository {
     @Override
     public List<FailureStart> failureStarts() {
         return waits.failureStarts().toList();
+    }
+
+    // The simulation keeps no contents, and its reports name no expired or uncertain emails.
+
+    @Override
+    public ResendDeadlines deadlinesOfKept(List<UUID> ids) {
+        return ResendDeadlines.NONE;
+    }
+
+    @Override
+    public List<UUID> idsExpiredAfter(Instant time) {
+        return List.of();
+    }
+
+    @Override
+    public Set<UUID> possibleArrivalsAmongDead(List<UUID> ids) {
+        return Set.of();
+    }
+
+    @Override
+    public Set<UUID> uncertainAmongDead(List<UUID> ids) {
+        return Set.of();
     }
 }

@@ -3,23 +3,20 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.application.outbox.internal.alerts.MemoryAlerts;
 import dev.bookpost.application.outbox.internal.writes.IsolatedWrites;
 import dev.bookpost.domain.outbox.AlertRepository;
-import dev.bookpost.domain.outbox.BounceRepository;
-import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository.ExhaustedQuota;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Stats;
-import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.domain.outbox.internal.health.Heartbeat;
 import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import java.time.Duration;
@@ -45,7 +42,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An outbox for one thread, with indexes that keep a simulation of thousands of emails fast. */
-final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRepository {
+final class SimulatedStore extends UnsimulatedPorts {
 
     private record Row(SimulatedEmail email, Instant nextAttemptAt) {}
 
@@ -233,7 +230,7 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
     }
 
     @Override
-    public Optional<Mail> lockLost() {
+    public Optional<Mail> lockAbandoned() {
         return due(leased, 1).findFirst();
     }
 
@@ -287,27 +284,23 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
     }
 
     @Override
-    public Instant report(UUID dispatcher, RelayState state, String lastError) {
+    public HeartbeatReply report(UUID dispatcher, DispatcherReport report) {
+        RelayState state = report.state();
         if (states.isEmpty() || states.getLast() != state) {
             states.add(state);
         }
         Relay last = relays.get(dispatcher);
         relays.put(
-                dispatcher, new Relay(state, last != null && last.state() == state ? last.since() : now(), lastError));
+                dispatcher,
+                new Relay(state, last != null && last.state() == state ? last.since() : now(), report.lastError()));
         seenAt.put(dispatcher, now());
-        return retryAskedAt;
+        return HeartbeatReply.of(retryAskedAt);
     }
 
-    /** It always asks for a full report, which is safe. */
-    @Override
-    public boolean renewReport(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
-        seenAt.replace(dispatcher, now().plus(extraLifetime));
-        return false;
-    }
-
+    /** Unless heartbeats hang, it asks for a full report, which is safe. */
     @Override
     public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
-        renewReport(dispatcher, retryAt, extraLifetime);
+        seenAt.replace(dispatcher, now().plus(extraLifetime));
         return hasHangingHeartbeats ? Optional.of(HeartbeatReply.of(retryAt).markedAsHung()) : Optional.empty();
     }
 
@@ -351,13 +344,17 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
     @Override
     public OutboxActivity activitySince(Instant since) {
         int oldest = oldestSeconds(rows.values().stream().limit(100).map(row -> row.email().stored));
-        return call(outbox ->
-                new OutboxActivity(stats(), rows.size(), oldest, lastSent.isBefore(since) ? 0 : 1, lastDeath));
+        return call(outbox -> new OutboxActivity(stats(), rows.size(), oldest, lastSent.isBefore(since) ? 0 : 1));
     }
 
     @Override
-    public <R> Optional<R> readProblems(Function<ProblemRepository, R> work) {
-        return call(outbox -> Optional.of(work.apply(problems)));
+    public <R> R readProblems(Function<ProblemRepository, R> work) {
+        return call(outbox -> work.apply(problems));
+    }
+
+    @Override
+    public DelayedEmails delayed() {
+        return call(outbox -> waits().delayed());
     }
 
     @Override
@@ -366,9 +363,9 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
     }
 
     @Override
-    public Optional<WaitRepository> waits() {
+    public SimulatedWaits waits() {
         atEachStep.run();
-        return Optional.of(waits);
+        return waits;
     }
 
     /** Returns when an unfinished email is next due, or its lease ends. */
@@ -396,8 +393,8 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
     }
 
     @Override
-    public Optional<DeliveryRepository> deliveries() {
-        return Optional.of(this);
+    public DeliveryRepository deliveries() {
+        return this;
     }
 
     @Override
@@ -431,43 +428,8 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
                 .toList();
     }
 
-    // Nothing that the simulation checks reads these back.
-
-    @Override
-    public void merge(Map<UUID, Delivery> deliveries) {}
-
-    @Override
-    public Map<UUID, Delivery> find(Collection<UUID> ids) {
-        return Map.of();
-    }
-
     @Override
     public void report(UUID dispatcher, List<ProviderStatus> providers) {
         providerReports.put(dispatcher, providers);
-    }
-
-    @Override
-    public List<ProviderStatus> reports() {
-        return List.of();
-    }
-
-    @Override
-    public int applyRetention(Duration retention, int limit) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean parkLongGroups() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public BounceRepository bounces() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public MailboxStatus mailboxStatus() {
-        throw new UnsupportedOperationException();
     }
 }

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -23,23 +24,26 @@ final class SimulatedTopic {
         return records.isEmpty();
     }
 
-    MailGateway publisher() {
-        return new MailGateway() {
+    Providers publisher() {
+        MailGateway gateway = mail -> {
+            records.put(mail.id(), mail.progress().lease());
+            return new SendOutcome.Published(null);
+        };
+        return Providers.unnamed(gateway).claimingFrom(new ClaimSource() {
             @Override
-            public SendOutcome send(Mail mail) {
-                records.put(mail.id(), mail.progress().lease());
-                return new SendOutcome.Published();
+            public List<Mail> lockDue(OutboxRepository outbox, int limit) {
+                return outbox.lockDue(limit);
             }
 
             @Override
-            public Optional<Mail> lockLost(OutboxRepository outbox) {
+            public Optional<Mail> lockAbandoned(OutboxRepository outbox) {
                 return Optional.empty();
             }
-        };
+        });
     }
 
-    MailGateway consumer(MailGateway provider) {
-        return new MailGateway() {
+    Providers consumer(Providers senders) {
+        return senders.wrapPrimary(SimulatedTopic::sendingOnly).claimingFrom(new ClaimSource() {
             @Override
             public List<Mail> lockDue(OutboxRepository outbox, int limit) {
                 Map<UUID, UUID> polled = new LinkedHashMap<>();
@@ -50,6 +54,15 @@ final class SimulatedTopic {
                         .toList();
             }
 
+            @Override
+            public Optional<Mail> lockAbandoned(OutboxRepository outbox) {
+                return outbox.lockAbandoned();
+            }
+        });
+    }
+
+    private static MailGateway sendingOnly(MailGateway provider) {
+        return new MailGateway() {
             @Override
             public SendOutcome send(Mail mail) {
                 return provider.send(mail);

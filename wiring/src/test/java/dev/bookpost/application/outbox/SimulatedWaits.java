@@ -89,8 +89,8 @@ final class SimulatedWaits implements WaitRepository, DelayRule.Source {
         return ids.size();
     }
 
-    @Override
-    public void wake(UUID id) {
+    /** Makes one held email due. */
+    void wake(UUID id) {
         if (marks.containsKey(id) && marks.get(id).party() != Wait.NOT_HELD && canBeWoken(id)) {
             makeDue(id);
         }
@@ -113,8 +113,7 @@ final class SimulatedWaits implements WaitRepository, DelayRule.Source {
         return store.expired().limit(store.isLockedByAnother ? 0 : limit).toList();
     }
 
-    @Override
-    public DelayedEmails delayed() {
+    DelayedEmails delayed() {
         return DelayRule.apply(this);
     }
 

@@ -2,7 +2,10 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.Providers.NamedGateway;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
+import dev.bookpost.application.outbox.internal.alerts.OperatorAlerts;
 import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
+import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RelayState;
@@ -214,9 +217,9 @@ final class Simulation {
                 hasFallback ? new NamedGateway(fallback.name, fallback) : null);
         if (usesKafka) {
             DispatcherSettings unlimited = settings.withMaxPerSecond(Double.POSITIVE_INFINITY);
-            nodes.add(new Node(process, Providers.unnamed(topic.publisher()), unlimited));
+            nodes.add(new Node(process, topic.publisher(), unlimited));
         }
-        nodes.add(new Node(process, usesKafka ? providers.wrapPrimary(topic::consumer) : providers, settings));
+        nodes.add(new Node(process, usesKafka ? topic.consumer(providers) : providers, settings));
         nodes.forEach(node -> node.wakeIn(Duration.ZERO));
     }
 
@@ -233,15 +236,19 @@ final class Simulation {
         private long nextTurn = Long.MAX_VALUE;
         private long busyUntil;
         private boolean isStopping;
-        private final AlertOperatorUseCase alerting =
-                new AlertOperatorUseCase(store, () -> false, text -> alerts.add(new Alert(now(), text)), store::now);
+        private final OperatorAlerts alerting = new OperatorAlerts(
+                store,
+                store.alerts(),
+                () -> false,
+                new AlertPoster(text -> alerts.add(new Alert(now(), text)), store::now),
+                store::now);
 
         Node(int process, Providers providers, DispatcherSettings settings) {
             this.process = process;
             isConsumer = usesKafka && !providers.primary().name().isEmpty();
             rounds = new DispatchRounds(
                     store,
-                    new FailurePolicy.Setup(rules, retryFor),
+                    new FailurePolicy.Setup(rules, retryFor, heldWithSteps(), FailurePolicy.ProviderRole.ONLY),
                     settings,
                     new DispatchObserver() {},
                     providers,
@@ -251,6 +258,17 @@ final class Simulation {
                             Runnable::run,
                             () -> {},
                             () -> !isConsumer && store.isIdle()));
+        }
+
+        /** Lets a worker act between the decision to hold an email and putting it back. */
+        private HeldEmails heldWithSteps() {
+            return new HeldEmails() {
+                @Override
+                public synchronized Duration putBack(int party, boolean isUntried, Instant time, Duration delay) {
+                    store.atEachStep.run();
+                    return super.putBack(party, isUntried, time, delay);
+                }
+            };
         }
 
         /** The console then says so, instead of "Sending normally". */

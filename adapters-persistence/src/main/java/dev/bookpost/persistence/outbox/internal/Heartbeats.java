@@ -85,7 +85,7 @@ public record Heartbeats(
      * Renews the heartbeat of an idle dispatcher, with three statements that need no transaction. One that must last longer is dated in
      * the future, which every release reads as a running dispatcher.
      *
-     * @see dev.bookpost.domain.outbox.OutboxTransactions#renewReport
+     * @see dev.bookpost.domain.outbox.OutboxTransactions#renewHeartbeat
      */
     public Optional<HeartbeatReply> renew(
             DSLContext db,

@@ -3,7 +3,7 @@ package dev.bookpost.persistence.outbox.internal;
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.InvalidCursorException;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Relay;
@@ -22,6 +22,7 @@ import org.jooq.Field;
 import org.jooq.Record4;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** What the stores must agree on, whatever their SQL. */
 @NullMarked
@@ -32,9 +33,6 @@ public final class StoreConventions {
 
     /** How long one process has to deliver an alert. */
     public static final Duration ALERT_RESERVATION = Duration.ofSeconds(30);
-
-    /** What 0.5 shows for a change whose kind it does not know. This kind claims no change to any email. */
-    public static final OperatorRepository.Act.Kind OTHER_ACT = OperatorRepository.Act.Kind.RETRIED;
 
     public static final ClaimLimits NO_LIMITS = admitting(ClaimLimits.Admission.LOAD);
 
@@ -70,6 +68,11 @@ public final class StoreConventions {
         return ChronoUnit.MICROS.between(Instant.EPOCH, time);
     }
 
+    /** Returns the action log's {@code exact_kind}, which is null if the column {@code kind} has the same value. */
+    public static @Nullable String exactKind(LoggedAction action) {
+        return action == action.category() ? null : action.name();
+    }
+
     /** Returns the sequence number at which a list of emails continues. */
     public static long parseCursor(String cursor) {
         try {
@@ -96,7 +99,7 @@ public final class StoreConventions {
                 .orElseGet(() -> new Relay(RelayState.UNKNOWN, null, null));
     }
 
-    /** Returns the conditions of a query apart from its states and its filter, for a table with these columns. */
+    /** Returns those of a query's conditions that every store writes in the same way, for a table with these columns. */
     public static Condition otherConditions(
             EmailQuery query, Field<UUID> id, Field<Long> seq, Field<Instant> enqueuedAt, Field<String> reason) {
         return DSL.and(

@@ -26,8 +26,7 @@ public record StudioRestoreTransactions(Database database, String repairs) imple
     public Optional<DetectedRestore> call(Function<RestoreRepository, Optional<DetectedRestore>> work) {
         return JdbcTransactions.withCustomPlans(database.dataSource(), database.schema())
                 .call(db -> {
-                    Optional<DetectedRestore> restore =
-                            work.apply(new JooqOperatorRepository(db).internal().restores());
+                    Optional<DetectedRestore> restore = work.apply(new JooqOperatorRepository(db).restores());
                     if (restore.isPresent()) {
                         db.execute(repairs);
                     }

@@ -14,7 +14,7 @@ public final class OldAddressNotice {
     /** Queues nothing for a suppressed address. The notice would be skipped, and become a loss that nobody can repair. */
     public static void send(Transaction tx, Member before) {
         List<String> address = List.of(before.email().value());
-        if (tx.emails().internal().suppressions().among(address).isEmpty()) {
+        if (tx.emails().suppressions().among(address).isEmpty()) {
             tx.outbox().add(MemberMails.emailChanged(before, tx.resources().studio()));
         }
     }

@@ -58,7 +58,7 @@ final class ReplacedEmails {
                 .filter(this::isReplaced)
                 .toList();
         if (!replaced.isEmpty()) {
-            tx.emails().internal().resends().ifPresent(store -> settle(store, replaced));
+            settle(tx.emails().resends(), replaced);
         }
     }
 
@@ -70,7 +70,7 @@ final class ReplacedEmails {
                 .filter(locked::contains)
                 .toList();
         store.discard(dead);
-        LossRepository losses = tx.emails().internal().losses();
+        LossRepository losses = tx.emails().losses();
         losses.dismiss(losses.statusOf(locked).entrySet().stream()
                 .filter(status -> status.getValue().dismissedAt() == null)
                 .map(Map.Entry::getKey)

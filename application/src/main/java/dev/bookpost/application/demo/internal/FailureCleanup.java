@@ -3,10 +3,10 @@ package dev.bookpost.application.demo.internal;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.domain.Page;
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
@@ -17,7 +17,7 @@ public final class FailureCleanup {
 
     private final Operations operations;
 
-    public FailureCleanup(DeskTransactions transactions) {
+    public FailureCleanup(OperatorTransactions transactions) {
         operations = new Operations(transactions, new Operator("Bookpost", true, true));
     }
 

@@ -6,7 +6,6 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -124,8 +123,9 @@ public final class Tour {
     }
 
     private void watch(Step step, Member member) {
-        EmailQuery confirmations = EmailQuery.of(new OperatorRepository.Filter(
-                BookingMails.CONFIRMED, List.of(member.email().value()), null, null));
+        EmailQuery confirmations = EmailQuery.ANY
+                .ofKind(BookingMails.CONFIRMED)
+                .to(List.of(member.email().value()));
         emails.keySet().removeIf(later -> !step.isFailure() && later.compareTo(step) > 0);
         emails.put(
                 step,

@@ -8,8 +8,8 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.ActionResult;
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Lets the studio's staff use {@link Operations}. */
 @NullMarked
-public record StaffOperations(Transactions transactions) implements DeskTransactions {
+public record StaffOperations(Transactions transactions) implements OperatorTransactions {
 
     @Override
     public <R> R manage(Function<OperatorRepository, R> work) {

@@ -40,7 +40,7 @@ public record DispatchTransactions(OutboxTransactions store, RecipientLimit limi
 
     @Override
     public List<Mail> screen(OutboxRepository outbox, List<Mail> locked) {
-        return limit.max() == null ? locked : limit.apply(locked, outbox.tally().orElseThrow());
+        return limit.max() == null ? locked : limit.apply(locked, outbox.tally());
     }
 
     @Override

@@ -131,9 +131,8 @@ final class Drain {
     /** Emails that a failure has put back for a second are not due meanwhile. */
     private boolean hasJustFailed() {
         return store.readProblems(problems -> problems.failureStarts().stream()
-                        .map(FailureStart::at)
-                        .anyMatch(problems.now().minus(BRIEF_FAILURE)::isBefore))
-                .orElse(false);
+                .map(FailureStart::at)
+                .anyMatch(problems.now().minus(BRIEF_FAILURE)::isBefore));
     }
 
     private boolean isBriefFailure(Relay relay) {
@@ -141,13 +140,11 @@ final class Drain {
                 && !NoServer.isReportedBy(relay)
                 && relay.since() != null
                 && store.readProblems(ProblemRepository::now)
-                        .orElseGet(clock::instant)
                         .isBefore(relay.since().plus(BRIEF_FAILURE));
     }
 
     private boolean isPartialFailure(Stats now) {
-        return store.readProblems(problems -> Impact.of(now, problems) != Impact.ALL_EMAILS)
-                .orElse(false);
+        return store.readProblems(problems -> Impact.of(now, problems) != Impact.ALL_EMAILS);
     }
 
     private static <T> T within(Duration limit, Callable<T> work)

@@ -61,8 +61,7 @@ final class ExpiredEmails {
     }
 
     private static List<Mail> endBatch(OutboxRepository outbox, Consumer<UUID> reached) {
-        List<Mail> ended = outbox.waits().stream()
-                .flatMap(waits -> waits.lockExpired(BATCH).stream())
+        List<Mail> ended = outbox.waits().lockExpired(BATCH).stream()
                 .map(mail -> mail.with(expired(mail)))
                 .toList();
         ended.forEach(mail -> reached.accept(mail.id()));

@@ -2,9 +2,9 @@ package dev.bookpost.application.outbox.internal;
 
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.desk.StoreFeatures;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.internal.runtime.EmailNames;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * @param traceIds gives the trace of the request that enqueued an email, so that a search of the log for it finds the warning
  */
 @NullMarked
-record GivenUpLog(StoreFeatures features, Function<Mail, Optional<String>> traceIds) {
+record GivenUpLog(OutboxStore store, Function<Mail, Optional<String>> traceIds) {
 
     private static final Logger log = LoggerFactory.getLogger(GivenUpLog.class);
     private static final String SUPPRESSION =
@@ -56,11 +56,9 @@ record GivenUpLog(StoreFeatures features, Function<Mail, Optional<String>> trace
     /** A claimed email has only the UUID under which its reference is indexed. */
     private @Nullable String referenceText(Mail mail) {
         try {
-            return features.library()
-                    .filter(any -> EmailNames.hasReference(mail))
-                    .flatMap(library -> library.find(mail.id()))
-                    .map(TrackedMail::referenceText)
-                    .orElse(null);
+            return EmailNames.hasReference(mail)
+                    ? store.find(mail.id()).map(TrackedMail::referenceText).orElse(null)
+                    : null;
         } catch (RuntimeException e) {
             log.debug("Could not read the reference of email {}", mail.id(), e);
             return null;

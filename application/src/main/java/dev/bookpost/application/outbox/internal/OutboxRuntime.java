@@ -24,10 +24,8 @@ import dev.bookpost.application.outbox.internal.writes.WriteWatch;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
-import dev.bookpost.domain.outbox.internal.desk.StoreFeatures;
 import dev.bookpost.domain.outbox.internal.providers.EventParser;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
@@ -65,7 +63,6 @@ public final class OutboxRuntime implements AutoCloseable {
 
     private final OutboxOptions options;
     private final OutboxStore store;
-    private final StoreFeatures features;
     private final InstantSource clock;
     private final RestoreCheck restores;
     private final Retention retention;
@@ -103,12 +100,12 @@ public final class OutboxRuntime implements AutoCloseable {
         this.options = options;
         this.store = store;
         this.clock = clock;
-        features = StoreFeatures.of(store);
+
         work = new WorkTracker(store, poll());
         health = new RuntimeHealth(store, work, clock);
         drain = new Drain(store, clock);
         KeepPolicy keeping = KeepPolicy.of(options.keepContents(), options.retention(), serviceKinds);
-        retention = new Retention(store, features, restores, keeping, options.retention());
+        retention = new Retention(store, restores, keeping, options.retention());
         OutboxTransactions checked = new CheckedTransactions(store, restores);
         ContentKeeper keeper = new ContentKeeper(keeping, System::nanoTime);
         writes = new WriteWatch(checked, health::hasUnwrittenResults, clock);
@@ -123,7 +120,7 @@ public final class OutboxRuntime implements AutoCloseable {
         AlertPoster poster = new AlertPoster(adapters.alerts(), clock);
         FloodAlert floods =
                 new FloodAlert(this::busyRecipients, options.recipientLimit(), store.alerts(), poster, clock);
-        DispatchObserver observer = new GivenUpLog(features, adapters.traceIds())
+        DispatchObserver observer = new GivenUpLog(store, adapters.traceIds())
                 .before(new WrittenEmails(
                         mail -> floods.onWritten(), new WrittenEmails(work::onWritten, adapters.metrics())));
         AlertChecks alerts = newAlertChecks(adapters, observer, poster);
@@ -151,7 +148,7 @@ public final class OutboxRuntime implements AutoCloseable {
         }
         tasks.alertOnWriteFailures(writes, health, poster);
         if (hasDispatchers || hasAlertChannel) {
-            features.desks().ifPresent(desks -> tasks.alertOnRestores(desks, restores, poster));
+            tasks.alertOnRestores(store, restores, poster);
         }
     }
 
@@ -202,9 +199,7 @@ public final class OutboxRuntime implements AutoCloseable {
     }
 
     private List<BusyRecipient> busyRecipients(int emails, Duration period) {
-        return features.desks()
-                .map(desks -> desks.manage(desk -> desk.busyRecipients(emails, period)))
-                .orElse(List.of());
+        return store.manage(desk -> desk.busyRecipients(emails, period));
     }
 
     private boolean checkIdle() {
@@ -232,13 +227,12 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Sends what is due on the calling thread, and returns how many emails were sent. It is meant for tests. */
     public int sendDue(Providers providers, DispatchObserver metrics, Function<Mail, Optional<String>> traceIds) {
         restores.checkAgainNextTime(); // it writes no heartbeat, which would read the operator's statement
-        MailGateway gateway = providers.primary().gateway();
+
         return new SendDueUseCase(
                         transactions,
-                        gateway,
                         options.rules(),
                         options.dispatching(),
-                        new GivenUpLog(features, traceIds).before(metrics))
+                        new GivenUpLog(store, traceIds).before(metrics))
                 .run(providers, options.retryFor());
     }
 

@@ -11,7 +11,7 @@ import dev.bookpost.application.outbox.internal.events.WatchedMailbox;
 import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.application.outbox.internal.writes.WriteWatch;
 import dev.bookpost.domain.outbox.AlertRepository;
-import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.internal.runtime.Batches;
 import dev.bookpost.domain.outbox.internal.runtime.WriteFailure;
@@ -87,7 +87,7 @@ record PeriodicTasks(Running running, OutboxStore store, WorkTracker work, Outbo
         running.everyUntilShutdown(CHECK_PERIOD, alert::isDue, alert::check);
     }
 
-    void alertOnRestores(DeskTransactions desks, RestoreCheck restores, AlertPoster poster) {
+    void alertOnRestores(OperatorTransactions desks, RestoreCheck restores, AlertPoster poster) {
         AlertRepository announced = poster.hasChannel() ? store.alerts() : new MemoryAlerts(clock);
         RestoreAlert alert = new RestoreAlert(desks, restores::restoredAt, announced, poster, clock);
         running.every(CHECK_PERIOD, alert::isDue, alert::check);

@@ -3,7 +3,6 @@ package dev.bookpost.application.outbox.internal;
 import dev.bookpost.application.outbox.internal.resend.KeptRetention;
 import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.domain.outbox.OutboxStore;
-import dev.bookpost.domain.outbox.internal.desk.StoreFeatures;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.runtime.Batches;
 import java.time.Duration;
@@ -15,8 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * @param period how long the history of an email is kept
  */
 @NullMarked
-record Retention(
-        OutboxStore store, StoreFeatures features, RestoreCheck restores, KeepPolicy keeping, Duration period) {
+record Retention(OutboxStore store, RestoreCheck restores, KeepPolicy keeping, Duration period) {
 
     private static final int BATCH = 500;
 
@@ -24,7 +22,7 @@ record Retention(
     void apply(boolean sendsEmails) {
         restores.require();
         try {
-            features.desks().ifPresent(desks -> new KeptRetention(desks, keeping, period).run(sendsEmails));
+            new KeptRetention(store, keeping, period).run(sendsEmails);
         } finally {
             Batches.repeatWhile(() -> store.applyRetention(period, BATCH) == BATCH);
         }

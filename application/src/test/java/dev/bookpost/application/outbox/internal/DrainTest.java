@@ -11,7 +11,7 @@ import dev.bookpost.domain.outbox.internal.replies.NoServer;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,8 +31,10 @@ class DrainTest {
                         second.incrementAndGet();
                         yield stats;
                     }
-                    case "activitySince" -> new OutboxActivity(stats, 1, 0, 0, null);
-                    default -> Optional.empty();
+                    case "activitySince" -> new OutboxActivity(stats, 1, 0, 0);
+                    case "readProblems" ->
+                        FakeProblems.read(arguments[0], Instant.ofEpochSecond(second.get()), List.of());
+                    default -> throw new UnsupportedOperationException(method.getName());
                 });
         new Drain(store, () -> Instant.ofEpochSecond(second.get())).await(Duration.ofMinutes(1), true, () -> {});
         return second.get();

@@ -24,7 +24,7 @@ class DataErrorsTest {
 
         assertThatThrownBy(() -> new Database(TestDatabase.shared())
                         .transactions(() -> {})
-                        .call(tx -> tx.emails().suppressions(negativeLimit)))
+                        .call(tx -> tx.emails().suppressions().list(negativeLimit)))
                 .isInstanceOf(DataException.class)
                 .hasMessageContaining("must not be negative");
     }

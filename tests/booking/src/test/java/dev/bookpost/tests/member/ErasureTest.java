@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.outbox.JooqBounceRepository;
 import dev.bookpost.tests.Client;
@@ -42,7 +43,9 @@ class ErasureTest {
                 id);
         STUDIO.transactions.run(tx -> tx.emails()
                 .discard(
-                        List.of(id), UUID.randomUUID(), STUDIO.operator.member().email()));
+                        List.of(id),
+                        UUID.randomUUID(),
+                        STUDIO.operator.member().email().value()));
     }
 
     private static void erase(String address) {
@@ -128,7 +131,7 @@ class ErasureTest {
         CompletableFuture<Boolean> bounce = STUDIO.transactions.call(tx -> {
             tx.emails().erase(new EmailAddress(address));
             CompletableFuture<Boolean> added =
-                    CompletableFuture.supplyAsync(() -> bounces.add(id, BounceType.HARD, "5.1.1"));
+                    CompletableFuture.supplyAsync(() -> bounces.add(id, BounceType.HARD, "5.1.1", BounceDetails.NONE));
             Eventually.until(() -> added.isDone() || !STUDIO.column(waiting).isEmpty());
             return added;
         });

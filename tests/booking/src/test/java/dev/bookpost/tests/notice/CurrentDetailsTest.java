@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.booking.TestStudio;
@@ -95,7 +96,7 @@ class CurrentDetailsTest extends DeskFixture {
                 .expect(200);
         UUID moved = deliver().getLast().id();
         if (hasBounced) {
-            store.bounces().add(moved, BounceType.SOFT, "4.2.2");
+            store.bounces().add(moved, BounceType.SOFT, "4.2.2", BounceDetails.NONE);
         } else {
             correctAddress();
         }
@@ -246,7 +247,7 @@ class CurrentDetailsTest extends DeskFixture {
         assertThat(toCall()).isEmpty();
         sent.stream()
                 .filter(email -> email.reference().toString().equals(dates.getLast()))
-                .forEach(email -> store.bounces().add(email.id(), BounceType.SOFT, "4.2.2"));
+                .forEach(email -> store.bounces().add(email.id(), BounceType.SOFT, "4.2.2", BounceDetails.NONE));
         assertThat(OWNER.get("/api/calls").json().findValuesAsText("bookingId")).containsExactly(dates.getLast());
     }
 
@@ -263,7 +264,7 @@ class CurrentDetailsTest extends DeskFixture {
         OWNER.post("/api/bookings/" + early + "/cancel", "").expect(200);
         deliver().stream()
                 .filter(email -> !email.recipient().equals(STUDIO.operator.email()))
-                .forEach(email -> store.bounces().add(email.id(), BounceType.SOFT, "4.2.2"));
+                .forEach(email -> store.bounces().add(email.id(), BounceType.SOFT, "4.2.2", BounceDetails.NONE));
         CLOCK.now = midnight.plus(Duration.ofHours(3));
 
         assertThat(toCall()).containsExactlyInAnyOrder("WAITLIST_ENDED", "CANCELLED");

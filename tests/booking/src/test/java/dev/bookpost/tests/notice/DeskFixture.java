@@ -11,6 +11,7 @@ import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.outbox.internal.StoredTraces;
 import dev.bookpost.tests.Browser;
@@ -124,7 +125,7 @@ abstract class DeskFixture {
     }
 
     void deliverAndBounce() {
-        deliver().forEach(email -> store.bounces().add(email.id(), BounceType.HARD, "5.1.1"));
+        deliver().forEach(email -> store.bounces().add(email.id(), BounceType.HARD, "5.1.1", BounceDetails.NONE));
     }
 
     /** Returns what the button's form sends. */

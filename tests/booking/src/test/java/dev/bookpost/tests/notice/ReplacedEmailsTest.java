@@ -3,6 +3,7 @@ package dev.bookpost.tests.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.List;
@@ -83,7 +84,7 @@ class ReplacedEmailsTest extends DeskFixture {
         UUID current = deliver().getLast().id();
         assertThat(losses()).hasSize(1);
 
-        store.bounces().add(current, BounceType.SOFT, "5.2.2");
+        store.bounces().add(current, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
         assertThat(losses()).hasSize(2);
     }
 
@@ -94,7 +95,7 @@ class ReplacedEmailsTest extends DeskFixture {
         correctAddress();
         press(booking);
 
-        store.bounces().add(first, BounceType.SOFT, "4.4.7");
+        store.bounces().add(first, BounceType.SOFT, "4.4.7", BounceDetails.NONE);
 
         assertThat(losses()).isEmpty();
     }

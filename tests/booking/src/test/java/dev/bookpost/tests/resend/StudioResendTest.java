@@ -17,6 +17,7 @@ import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.outbox.internal.StoredTraces;
 import dev.bookpost.tests.Client;
@@ -110,7 +111,7 @@ class StudioResendTest {
 
     private UUID deliverAndBounce(BounceType type) {
         UUID id = deliver().getLast().id();
-        store.bounces().add(id, type, type == BounceType.HARD ? "5.1.1" : "5.7.26");
+        store.bounces().add(id, type, type == BounceType.HARD ? "5.1.1" : "5.7.26", BounceDetails.NONE);
         return id;
     }
 

@@ -1,14 +1,10 @@
 package dev.bookpost.tests.compatibility;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.jdbc.Sql;
 import java.io.IOException;
@@ -47,22 +43,6 @@ class LibraryInterfaceTest {
                 "DispatcherSettings margin=" + settings.margin(),
                 "DispatcherSettings maxPerSecond=" + settings.maxPerSecond()));
         Released.assertKept("library-defaults.txt", defaults);
-    }
-
-    @Test
-    @SuppressWarnings("deprecation") // They must keep working.
-    void deprecated_forms_do_the_same_as_their_replacements() {
-        OutgoingEmail email = OutgoingEmail.to("ann@example.com")
-                .cc("bob@example.com")
-                .subject("Welcome")
-                .text("Hello");
-        assertThat(email.validated()).isEqualTo(email.validatedCopies().getFirst());
-        try (PostgresMailOutbox started = MailOutbox.builder(pool)
-                .skipMigrations()
-                .gateway(new FakeGateway())
-                .start()) {
-            assertThat(started.isRunning()).isTrue();
-        }
     }
 
     /** Callers pass arguments by name or by position. An overload would make their calls and grants ambiguous. */

@@ -3,7 +3,6 @@ package dev.bookpost.tests.compatibility;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.outbox.JdbcMailOutbox;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.spring.MailOutboxCustomizer;
 import dev.bookpost.testkit.FakeGateway;
@@ -48,7 +47,7 @@ class SpringPropertiesTest {
     private void addDefaults() {
         try (var context = start(List.of(), builder -> builder.gateway(new FakeGateway()))) {
             entries.add("by default: dispatch="
-                    + context.getBean(PostgresMailOutbox.class).isRunning());
+                    + context.getBean(JdbcMailOutbox.class).isRunning());
             entries.add("by default: mail-sender="
                     + !context.getBeansOfType(JavaMailSender.class).isEmpty());
         }

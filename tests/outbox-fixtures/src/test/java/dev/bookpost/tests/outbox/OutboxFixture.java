@@ -7,6 +7,7 @@ import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherClock;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.TestDispatch;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.MailGateway;
@@ -118,7 +119,8 @@ public abstract class OutboxFixture {
     }
 
     protected Dispatcher start(MailGateway gateway) {
-        Dispatcher dispatcher = new Dispatcher(newStore(), gateway, rules, settings, new DispatchObserver() {});
+        Dispatcher dispatcher =
+                TestDispatch.dispatcher(newStore(), gateway, rules, settings, new DispatchObserver() {});
         running.push(dispatcher);
         dispatcher.start();
         return dispatcher;

@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.ValidatedEmails;
 import dev.bookpost.providers.outbox.internal.ApiGateway;
 import dev.bookpost.providers.outbox.internal.ApiProviders;
 import dev.bookpost.smtp.outbox.Composer;
@@ -41,7 +42,7 @@ public final class Emails {
 
     /** Returns the email to the first recipient. */
     public static Mail of(OutgoingEmail email) {
-        NewMessage message = email.validatedCopies().getFirst();
+        NewMessage message = ValidatedEmails.of(email).getFirst();
         return of("message", message.recipient().value(), MessageComposer.write(message.content()));
     }
 

@@ -1,17 +1,17 @@
 package dev.bookpost.tests.store;
 
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.JdbcMailOutbox;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.testkit.OutboxContract;
@@ -67,8 +67,8 @@ public abstract class StoreFixture {
         return builderFor(database.store);
     }
 
-    protected MailOutboxBuilder builderFor(LibraryStore store) {
-        return MailOutbox.builderFor(store).gateway(gateway).from("hello@shop.example");
+    protected MailOutboxBuilder builderFor(OutboxStore store) {
+        return TestOutboxes.builderFor(store).gateway(gateway).from("hello@shop.example");
     }
 
     public static OutgoingEmail welcome(String address) {

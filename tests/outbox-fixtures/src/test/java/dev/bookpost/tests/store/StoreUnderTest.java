@@ -2,8 +2,8 @@ package dev.bookpost.tests.store;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.schema.internal.PrefixedMigrations;
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
@@ -39,7 +39,7 @@ public final class StoreUnderTest implements AutoCloseable {
 
     public final String url;
     public final HikariDataSource pool;
-    public final LibraryStore store;
+    public final OutboxStore store;
     private final boolean isPostgres;
 
     public StoreUnderTest(String url) {
@@ -55,18 +55,19 @@ public final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Returns a store that remembers nothing, as in a new process. */
-    public LibraryStore reopen() {
+    public OutboxStore reopen() {
         return isPostgres ? new JooqOutboxStore(pool, "bookpost") : mysqlStore(pool, dialect(pool));
     }
 
     /** Looks the dialect up by its name, because the packaged library has its own copy of jOOQ. */
     static MysqlOutboxStore mysqlStore(DataSource source, SQLDialect dialect) {
         Constructor<?> constructor = Stream.of(MysqlOutboxStore.class.getConstructors())
-                .filter(each -> each.getParameterCount() == 3)
+                .filter(each -> each.getParameterCount() == 4)
                 .findAny()
                 .orElseThrow();
         Object own = ReflectionTestUtils.getField(constructor.getParameterTypes()[1], dialect.name());
-        return (MysqlOutboxStore) BeanUtils.instantiateClass(constructor, source, own, "bookpost_");
+        String name = DSL.using(source, dialect).fetchValue(DSL.currentSchema());
+        return (MysqlOutboxStore) BeanUtils.instantiateClass(constructor, source, own, name, "bookpost_");
     }
 
     private static SQLDialect dialect(HikariDataSource database) {
@@ -205,7 +206,7 @@ public final class StoreUnderTest implements AutoCloseable {
                         "_delivery",
                         "_provider");
         tables.forEach(table -> Jdbc.query(pool, "delete from bookpost" + table));
-        store.setPaused(false);
+        StoreActions.setPaused(store, false);
     }
 
     public void passTime(Duration time) {
@@ -260,6 +261,12 @@ public final class StoreUnderTest implements AutoCloseable {
         } catch (SQLException e) {
             throw new IllegalStateException(sql, e);
         }
+    }
+
+    /** Makes one held email due. */
+    public void wake(UUID id) {
+        String table = isPostgres ? "bookpost.email_outbox" : "bookpost_email";
+        Jdbc.query(pool, "update " + table + " set next_attempt_at = due_at, wait_party = -1 where id = '" + id + "'");
     }
 
     /** Adds up to 10,000 sent emails. The SQL of the recipient may use {@code n}, which counts from zero. */

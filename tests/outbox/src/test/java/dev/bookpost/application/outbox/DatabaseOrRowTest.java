@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.internal.claiming.MemoryBudget;
 import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.ClaimSource;
+import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
@@ -12,8 +15,10 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
-import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.domain.outbox.RecipientTally;
+import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.testkit.InMemoryOutbox;
 import dev.bookpost.testkit.OutboxContract;
 import java.sql.SQLException;
@@ -53,13 +58,18 @@ class DatabaseOrRowTest {
 
     private final OutboxTransactions transactions = new OutboxTransactions() {
         @Override
+        public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
+            return Optional.empty();
+        }
+
+        @Override
         public <R> R call(Function<OutboxRepository, R> work) {
             return store.call(unused -> work.apply(new Refusing(Set.of())));
         }
     };
     private final DispatchObserver nobody = new DispatchObserver() {};
     private final ClaimEmailsUseCase claim = new ClaimEmailsUseCase(
-            transactions, new FakeGateway(), RULES, nobody, () -> new MemoryBudget(1 << 30), () -> now.toNanos());
+            transactions, ClaimSource.QUEUE, RULES, nobody, () -> new MemoryBudget(1 << 30), () -> now.toNanos());
     private final SettleEmailsUseCase settle = new SettleEmailsUseCase(transactions, nobody, () -> now.toNanos());
 
     @ParameterizedTest
@@ -137,7 +147,7 @@ class DatabaseOrRowTest {
             try {
                 results.retainAll(settle.settle(results));
                 if (settle.rejectedResults() < 20) {
-                    for (ClaimedEmail email : claim.claimDue(20).leased()) {
+                    for (ClaimedEmail email : TestDispatch.claimDue(claim, 20).leased()) {
                         sent.add(email.mail().id());
                         results.add(new SendResult(email, email.mail().with(accepted)));
                     }
@@ -186,7 +196,7 @@ class DatabaseOrRowTest {
         }
 
         @Override
-        public Optional<Mail> lockLost() {
+        public Optional<Mail> lockAbandoned() {
             return Optional.empty();
         }
 
@@ -201,8 +211,58 @@ class DatabaseOrRowTest {
         }
 
         @Override
-        public Instant report(UUID dispatcher, RelayState relay, String lastError) {
-            return null;
+        public HeartbeatReply report(UUID dispatcher, DispatcherReport report) {
+            return HeartbeatReply.of(null);
+        }
+
+        @Override
+        public Optional<Duration> timeUntilNextDue() {
+            return Optional.empty();
+        }
+
+        @Override
+        public OutboxRepository skippingDomains(Set<String> domains) {
+            return this;
+        }
+
+        @Override
+        public Set<UUID> findRevoked(Map<UUID, UUID> leases) {
+            return Set.of();
+        }
+
+        @Override
+        public void keepPublished(Collection<Mail> mails, Duration delay) {
+            store.keepPublished(mails, delay);
+        }
+
+        @Override
+        public boolean deleteWithoutHistory(UUID id) {
+            return false;
+        }
+
+        @Override
+        public boolean isOnlyRefused(String recipient) {
+            return false;
+        }
+
+        @Override
+        public DeliveryRepository deliveries() {
+            return store.deliveries();
+        }
+
+        @Override
+        public RecipientTally tally() {
+            return store.tally();
+        }
+
+        @Override
+        public WaitRepository waits() {
+            return store.waits();
+        }
+
+        @Override
+        public ResendRepository resends() {
+            return store.resends();
         }
     }
 }

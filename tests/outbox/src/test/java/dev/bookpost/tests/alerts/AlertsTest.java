@@ -2,8 +2,10 @@ package dev.bookpost.tests.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.AlertOperatorUseCase;
+import dev.bookpost.application.outbox.TestAlerts;
+import dev.bookpost.application.outbox.internal.alerts.OperatorAlerts;
 import dev.bookpost.domain.outbox.AlertChannel;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
@@ -26,7 +28,7 @@ class AlertsTest extends OutboxFixture {
 
     private final UUID dispatcher = UUID.randomUUID();
     private MockEndpoint webhook;
-    private List<AlertOperatorUseCase> processes;
+    private List<OperatorAlerts> processes;
     private Instant now;
     private boolean databaseIsDown;
 
@@ -36,19 +38,13 @@ class AlertsTest extends OutboxFixture {
         databaseIsDown = false;
         webhook = new MockEndpoint(number -> "ok");
         AlertChannel channel = new WebhookAlertChannel(webhook.url(), "https://hangang.example/console");
-        processes = List.of(
-                new AlertOperatorUseCase(store(), () -> false, channel, () -> now), withDeprecatedConstructor(channel));
+        processes = List.of(TestAlerts.of(store(), channel, () -> now), TestAlerts.of(store(), channel, () -> now));
         report(RelayState.REACHABLE);
     }
 
     @AfterEach
     void stopWebhook() {
         webhook.close();
-    }
-
-    @SuppressWarnings("deprecation") // It must keep working.
-    private AlertOperatorUseCase withDeprecatedConstructor(AlertChannel channel) {
-        return new AlertOperatorUseCase(since -> read(), newStore().alerts(), channel, () -> now);
     }
 
     private OutboxStore store() {
@@ -70,13 +66,15 @@ class AlertsTest extends OutboxFixture {
     }
 
     private void report(RelayState state) {
-        newStore().call(outbox -> outbox.report(dispatcher, state, null));
+        newStore()
+                .call(outbox -> outbox.report(dispatcher, new DispatcherReport(state, null, 0, 0))
+                        .retryAt());
     }
 
     private void checkFor(Duration time) {
-        processes.forEach(AlertOperatorUseCase::check);
+        processes.forEach(OperatorAlerts::check);
         now = now.plus(time);
-        processes.forEach(AlertOperatorUseCase::check);
+        processes.forEach(OperatorAlerts::check);
     }
 
     @Test

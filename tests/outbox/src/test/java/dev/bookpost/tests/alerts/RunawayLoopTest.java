@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.SendDueUseCase;
 import dev.bookpost.application.outbox.internal.DispatchTransactions;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
@@ -12,9 +13,8 @@ import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.outbox.internal.alerts.FloodAlert;
 import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
 import dev.bookpost.domain.outbox.AlertChannel;
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -94,7 +95,7 @@ class RunawayLoopTest extends StoreFixture {
         commit(welcome(ANN));
 
         for (int poll = 0; poll < 3; poll++) {
-            sendDue(RecipientLimit.NONE, gateway, alert);
+            sendDue(RecipientLimit.NONE, Providers.unnamed(gateway), alert);
             alert.check();
         }
 
@@ -110,7 +111,7 @@ class RunawayLoopTest extends StoreFixture {
         for (AlertChannel channel : Arrays.<AlertChannel>asList(null, posted::add)) {
             FloodAlert alert = floodAlert(RecipientLimit.NONE, channel);
             commit(welcome(ANN));
-            sendDue(RecipientLimit.NONE, gateway, alert);
+            sendDue(RecipientLimit.NONE, Providers.unnamed(gateway), alert);
             alert.check();
         }
 
@@ -126,7 +127,7 @@ class RunawayLoopTest extends StoreFixture {
         FloodAlert alert = floodAlert(limit, posted::add);
         IntStream.range(0, 101).forEach(i -> commit(welcome(ANN)));
 
-        sendDue(limit, gateway, alert);
+        sendDue(limit, Providers.unnamed(gateway), alert);
         alert.check();
 
         assertThat(posted).singleElement().matches(text -> text.contains("max-per-recipient") == isExceeded);
@@ -134,8 +135,7 @@ class RunawayLoopTest extends StoreFixture {
 
     private FloodAlert floodAlert(RecipientLimit limit, AlertChannel channel) {
         return new FloodAlert(
-                (emails, period) ->
-                        ((OperatorStore) database.store).manage(desk -> desk.busyRecipients(emails, period)),
+                (emails, period) -> database.store.manage(desk -> desk.busyRecipients(emails, period)),
                 limit,
                 database.store.alerts(),
                 new AlertPoster(channel, () -> now),
@@ -146,41 +146,40 @@ class RunawayLoopTest extends StoreFixture {
     private Runnable start(RecipientLimit limit, boolean usesKafka) {
         FloodAlert alert = floodAlert(limit, message -> alerts.add(now));
         return () -> {
-            (usesKafka ? publisherAndConsumer() : List.<MailGateway>of(gateway))
+            (usesKafka ? publisherAndConsumer() : List.of(Providers.unnamed(gateway)))
                     .forEach(role -> sendDue(limit, role, alert));
             alert.checkIfDue();
         };
     }
 
-    private void sendDue(RecipientLimit limit, MailGateway role, FloodAlert alert) {
+    private void sendDue(RecipientLimit limit, Providers role, FloodAlert alert) {
         new SendDueUseCase(
                         new DispatchTransactions(
                                 database.store, limit, new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime)),
-                        role,
                         OutboxOptions.DEFAULT.rules(),
                         DispatcherSettings.DEFAULT,
                         new WrittenEmails(mail -> alert.onWritten(), new DispatchObserver() {}))
-                .run();
+                .run(role, null);
     }
 
     /** They claim each email twice, as the Kafka adapters do. KafkaContract checks the limit with a broker. */
-    private List<MailGateway> publisherAndConsumer() {
+    private List<Providers> publisherAndConsumer() {
         Map<UUID, UUID> records = new HashMap<>();
         return List.of(
-                mail -> {
+                Providers.unnamed(mail -> {
                     records.put(mail.id(), mail.progress().lease());
-                    return new SendOutcome.Published();
-                },
-                new MailGateway() {
+                    return new SendOutcome.Published(null);
+                }),
+                Providers.unnamed(gateway).claimingFrom(new ClaimSource() {
                     @Override
                     public List<Mail> lockDue(OutboxRepository store, int limit) {
                         return records.isEmpty() ? List.of() : store.lockPublished(records, limit);
                     }
 
                     @Override
-                    public SendOutcome send(Mail mail) {
-                        return gateway.send(mail);
+                    public Optional<Mail> lockAbandoned(OutboxRepository store) {
+                        return store.lockAbandoned();
                     }
-                });
+                }));
     }
 }

@@ -5,9 +5,10 @@ import static dev.bookpost.tests.store.StoreFixture.welcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.outbox.AlertOperatorUseCase;
+import dev.bookpost.application.outbox.TestAlerts;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
@@ -113,10 +114,9 @@ class OlderDriverTest {
     void a_bounce_is_reported_and_its_email_can_be_resent() throws SQLException {
         outbox = builder().keepContents(Duration.ofDays(1)).build();
         UUID id = send(ANN);
-        database.store.bounces().add(id, BounceType.SOFT, "5.7.26");
+        database.store.bounces().add(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE);
 
-        new AlertOperatorUseCase(
-                        new JooqOutboxStore(pool, "bookpost"), () -> false, alerts::add, InstantSource.system())
+        TestAlerts.of(new JooqOutboxStore(pool, "bookpost"), alerts::add, InstantSource.system())
                 .checkAtExit();
         assertThat(alerts).singleElement().asString().contains("bounced");
 

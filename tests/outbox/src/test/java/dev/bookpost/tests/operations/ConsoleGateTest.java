@@ -9,10 +9,10 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.http.outbox.internal.Console;
 import dev.bookpost.outbox.JdkConsoleHandler;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.jdbc.Jdbc;
@@ -53,7 +53,7 @@ class ConsoleGateTest extends StoreFixture {
 
     @BeforeEach
     void addEmails() {
-        outbox = MailOutbox.builderFor(database.store)
+        outbox = TestOutboxes.builderFor(database.store)
                 .url("capture://default")
                 .from("hello@shop.example")
                 .secretKey(Base64.getEncoder().encodeToString(new byte[32]))
@@ -260,7 +260,7 @@ class ConsoleGateTest extends StoreFixture {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         try (MockProvider provider = new MockProvider();
                 HttpClient client = HttpClient.newHttpClient()) {
-            outbox = MailOutbox.builderFor(database.store)
+            outbox = TestOutboxes.builderFor(database.store)
                     .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
                     .build();
             server.createContext(

@@ -5,20 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.Providers;
+import dev.bookpost.application.outbox.TestDispatch;
 import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
-import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.testkit.InMemoryOutbox;
 import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,9 +58,13 @@ class DispatcherResilienceTest {
     }
 
     private Dispatcher start(OutboxTransactions store, MailGateway through, Duration lease) {
+        return start(store, Providers.unnamed(through), lease);
+    }
+
+    private Dispatcher start(OutboxTransactions store, Providers through, Duration lease) {
         DispatcherSettings settings = new DispatcherSettings(1, 20, MOMENT, lease.dividedBy(3), MOMENT);
-        Dispatcher dispatcher =
-                new Dispatcher(store, through, new MailRules(lease, 3, MINUTE), settings, new DispatchObserver() {});
+        Dispatcher dispatcher = TestDispatch.dispatcher(
+                store, new MailRules(lease, 3, MINUTE), settings, new DispatchObserver() {}, through);
         running.add(dispatcher);
         dispatcher.start();
         return dispatcher;
@@ -74,6 +82,11 @@ class DispatcherResilienceTest {
     void an_error_while_handling_an_error_does_not_end_the_dispatcher() {
         AtomicInteger errors = new AtomicInteger(5);
         OutboxTransactions failing = new OutboxTransactions() {
+            @Override
+            public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
+                return Optional.empty();
+            }
+
             @Override
             public <R> R call(Function<OutboxRepository, R> work) {
                 if (errors.getAndDecrement() > 0) {
@@ -114,24 +127,25 @@ class DispatcherResilienceTest {
         Semaphore reply = new Semaphore(0);
         AtomicInteger searches = new AtomicInteger();
         UUID id = add();
-        start(
-                outbox,
-                new MailGateway() {
-                    @Override
-                    public SendOutcome send(Mail mail) {
-                        outbox.advance(MINUTE.multipliedBy(2));
-                        searches.set(0);
-                        reply.acquireUninterruptibly();
-                        return gateway.send(mail);
-                    }
+        MailGateway slow = mail -> {
+            outbox.advance(MINUTE.multipliedBy(2));
+            searches.set(0);
+            reply.acquireUninterruptibly();
+            return gateway.send(mail);
+        };
+        ClaimSource counting = new ClaimSource() {
+            @Override
+            public List<Mail> lockDue(OutboxRepository repository, int limit) {
+                return repository.lockDue(limit);
+            }
 
-                    @Override
-                    public Optional<Mail> lockLost(OutboxRepository repository) {
-                        searches.incrementAndGet();
-                        return repository.lockLost();
-                    }
-                },
-                MINUTE);
+            @Override
+            public Optional<Mail> lockAbandoned(OutboxRepository repository) {
+                searches.incrementAndGet();
+                return repository.lockAbandoned();
+            }
+        };
+        start(outbox, Providers.unnamed(slow).claimingFrom(counting), MINUTE);
 
         Eventually.until(() -> reply.hasQueuedThreads() && searches.get() >= 1);
         reply.release(2);
@@ -167,6 +181,11 @@ class DispatcherResilienceTest {
     /** Returns a store whose emails each ask for more memory than a whole budget. */
     private static OutboxTransactions asLarge(InMemoryOutbox store) {
         return new OutboxTransactions() {
+            @Override
+            public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
+                return Optional.empty();
+            }
+
             @Override
             public <R> R call(Function<OutboxRepository, R> work) {
                 return store.call(repository -> work.apply(asLarge(repository, null)));

@@ -9,9 +9,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.application.outbox.ClaimEmailsUseCase;
 import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.TestDispatch;
 import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.testkit.FakeGateway;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -32,7 +33,7 @@ class LargeEmailsTest extends OutboxFixture {
     }
 
     private ClaimEmailsUseCase claim() {
-        return new ClaimEmailsUseCase(newStore(), new FakeGateway(), rules, new DispatchObserver() {});
+        return new ClaimEmailsUseCase(newStore(), ClaimSource.QUEUE, rules, new DispatchObserver() {});
     }
 
     @Test
@@ -86,7 +87,8 @@ class LargeEmailsTest extends OutboxFixture {
     void large_contents_keep_every_character(int repeats) throws IOException {
         enqueueWithText(1, "large.example", "repeat('aé\\가😀\"', " + repeats + ")");
 
-        String contents = claim().claimDue(1).leased().getFirst().mail().contents();
+        String contents =
+                TestDispatch.claimDue(claim(), 1).leased().getFirst().mail().contents();
 
         assertThat(new JsonMapper().readTree(contents).get("text").asText()).isEqualTo("aé\\가😀\"".repeat(repeats));
     }
@@ -96,7 +98,7 @@ class LargeEmailsTest extends OutboxFixture {
         enqueue(2, "mail.example");
         db.execute("update email_outbox set payload_bytes = 2147483647 where recipient = '1@mail.example'");
 
-        assertThat(claim().claimDue(20).leased()).hasSize(1);
+        assertThat(TestDispatch.claimDue(claim(), 20).leased()).hasSize(1);
         assertThat(count("reason = 'UNSENDABLE' and log::text like '%too large%'"))
                 .isOne();
     }

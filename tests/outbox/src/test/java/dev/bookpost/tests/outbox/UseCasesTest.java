@@ -7,9 +7,10 @@ import dev.bookpost.application.outbox.ClaimedEmail;
 import dev.bookpost.application.outbox.DecryptingGateway;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
-import dev.bookpost.application.outbox.SendEmailUseCase;
 import dev.bookpost.application.outbox.SendResult;
 import dev.bookpost.application.outbox.SettleEmailsUseCase;
+import dev.bookpost.application.outbox.TestDispatch;
+import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.PayloadCipher;
@@ -29,14 +30,13 @@ class UseCasesTest extends OutboxFixture {
     private final SettleEmailsUseCase settle = new SettleEmailsUseCase(newStore(), observer);
 
     private List<ClaimedEmail> claim(int limit) {
-        return new ClaimEmailsUseCase(newStore(), new FakeGateway(), rules, observer)
-                .claimDue(limit)
+        return TestDispatch.claimDue(new ClaimEmailsUseCase(newStore(), ClaimSource.QUEUE, rules, observer), limit)
                 .leased();
     }
 
     private SendResult sendOne() {
         enqueue(1, "mail.example");
-        return new SendEmailUseCase(new FakeGateway(), rules, settings, observer).send(claim(1).getFirst());
+        return TestDispatch.sender(new FakeGateway(), rules, settings, observer).send(claim(1).getFirst());
     }
 
     @Test
@@ -97,12 +97,16 @@ class UseCasesTest extends OutboxFixture {
     @Test
     void a_late_commit_is_found_while_a_backlog_is_being_claimed() {
         enqueue(500, "backlog.example");
-        ClaimEmailsUseCase claim = new ClaimEmailsUseCase(newStore(), new FakeGateway(), rules, observer);
-        claim.claimDue(1);
+        ClaimEmailsUseCase claim = new ClaimEmailsUseCase(newStore(), ClaimSource.QUEUE, rules, observer);
+        TestDispatch.claimDue(claim, 1);
         enqueue(1, "late.example");
         db.execute("update email_outbox set next_attempt_at = '2000-01-01' where recipient = '1@late.example'");
-        Eventually.until(
-                () -> claim.claimDue(1).leased().getFirst().mail().recipient().equals("1@late.example"));
+        Eventually.until(() -> TestDispatch.claimDue(claim, 1)
+                .leased()
+                .getFirst()
+                .mail()
+                .recipient()
+                .equals("1@late.example"));
         assertThat(count("state = 'SENDING'")).isLessThan(200);
     }
 }

@@ -18,12 +18,12 @@ import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.NewMessage;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
@@ -32,6 +32,9 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent;
 import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent.Type;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
+import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
+import dev.bookpost.tests.store.StoreActions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -64,7 +67,7 @@ public abstract class DeliveryContract {
     private final MailRules rules = new MailRules(MINUTE, 3, MINUTE);
     private InstantSource clock = InstantSource.system();
 
-    protected abstract LibraryStore store();
+    protected abstract OutboxStore store();
 
     protected abstract DataSource dataSource();
 
@@ -77,15 +80,18 @@ public abstract class DeliveryContract {
                 new NewMessage(new EmailAddress(ANN), content, "test", null, null, null, null, null, false);
         try (Connection connection = dataSource().getConnection()) {
             connection.setAutoCommit(false);
-            UUID id = store().add(connection, new EncodedEmail(message, 2, () -> "{\"message\":{}}", "{}", null));
+            UUID id = store().add(
+                            connection,
+                            new SiblingEmails(
+                                    List.of(new EncodedEmail(message, 2, () -> "{\"message\":{}}", "{}", null)), null));
             connection.commit();
             return id;
         }
     }
 
     private void send(NamedGateway second) {
-        new SendDueUseCase(store(), primary, rules, DispatcherSettings.DEFAULT, observer)
-                .run(new Providers(new NamedGateway("resend", primary), second));
+        new SendDueUseCase(store(), rules, DispatcherSettings.DEFAULT, observer)
+                .run(new Providers(new NamedGateway("resend", primary), second), null);
     }
 
     /** Makes one attempt, and makes the email due again. */
@@ -100,7 +106,7 @@ public abstract class DeliveryContract {
     }
 
     private <R> R withRecords(Function<DeliveryRepository, R> work) {
-        return store().call(outbox -> work.apply(outbox.deliveries().orElseThrow()));
+        return store().call(outbox -> work.apply(outbox.deliveries()));
     }
 
     private Delivery delivery(UUID id) {
@@ -113,7 +119,8 @@ public abstract class DeliveryContract {
     }
 
     private void report(Type type, Instant at) {
-        report(new DeliveryEvent(type, List.of(code()), ANN, at, "from-event", null, "No thanks, " + ANN));
+        report(new DeliveryEvent(
+                type, List.of(code()), ANN, at, "from-event", null, "No thanks, " + ANN, BounceDetails.NONE));
     }
 
     private boolean report(DeliveryEvent event) {
@@ -141,7 +148,7 @@ public abstract class DeliveryContract {
         attempt(DEFERRED);
         attempt(NO_REPLY);
         attempt(DEFERRED);
-        assertThat(store().requeue(id)).isTrue();
+        assertThat(StoreActions.requeue(store(), id)).isTrue();
         attempt(DEFERRED);
         attempt(ACCEPTED);
 
@@ -190,8 +197,8 @@ public abstract class DeliveryContract {
         UUID id = enqueue();
         attempt(NO_REPLY);
         primary.answer(ACCEPTED);
-        new SendDueUseCase(store(), fallback, rules, DispatcherSettings.DEFAULT, observer)
-                .run(new Providers(new NamedGateway("ses", fallback), new NamedGateway("resend", primary)));
+        new SendDueUseCase(store(), rules, DispatcherSettings.DEFAULT, observer)
+                .run(new Providers(new NamedGateway("ses", fallback), new NamedGateway("resend", primary)), null);
         assertThat(primary.accepted).containsExactly(id);
     }
 
@@ -221,7 +228,7 @@ public abstract class DeliveryContract {
         UUID id = enqueue();
         primary.answerWith(request -> {
             TrackingCode code = new TrackingCode(id, request.mail().trackingId());
-            report(new DeliveryEvent(Type.DELIVERED, List.of(code), ANN, NOON, null, null, null));
+            report(new DeliveryEvent(Type.DELIVERED, List.of(code), ANN, NOON, null, null, null, BounceDetails.NONE));
             return new SendReceipt(NO_REPLY);
         });
         send(null);
@@ -235,7 +242,7 @@ public abstract class DeliveryContract {
     void an_event_ends_a_dead_email_unless_it_is_from_before_a_requeue() throws SQLException {
         UUID id = enqueue();
         Stream.of(DEFERRED, DEFERRED, DEFERRED).forEach(this::attempt);
-        assertThat(store().requeue(id)).isTrue();
+        assertThat(StoreActions.requeue(store(), id)).isTrue();
         report(Type.SOFT_BOUNCE, NOON);
         assertThat(find(id).state()).as("the event is older than the requeue").isEqualTo(MailState.PENDING);
 
@@ -259,7 +266,8 @@ public abstract class DeliveryContract {
     void a_failure_event_is_shown_on_an_email_that_was_sent() throws SQLException {
         UUID id = enqueue();
         attempt(ACCEPTED);
-        report(new DeliveryEvent(Type.FAILED, List.of(code()), ANN, NOON, "id-" + id, null, "No thanks, " + ANN));
+        report(new DeliveryEvent(
+                Type.FAILED, List.of(code()), ANN, NOON, "id-" + id, null, "No thanks, " + ANN, BounceDetails.NONE));
 
         assertThat(find(id).state()).isEqualTo(MailState.SENT);
         assertThat(find(id).bounced()).isTrue();
@@ -292,7 +300,7 @@ public abstract class DeliveryContract {
         assertThat(find(id).state()).isEqualTo(MailState.DEAD);
         assertThat(endedByEvents).isEmpty();
 
-        assertThat(store().requeue(id)).isTrue();
+        assertThat(StoreActions.requeue(store(), id)).isTrue();
         attempt(ACCEPTED);
         assertThat(primary.keys().getLast()).isNotEqualTo(primary.keys().getFirst());
     }
@@ -304,21 +312,22 @@ public abstract class DeliveryContract {
         UUID id = enqueue();
         primary.answerWith(request -> {
             TrackingCode code = new TrackingCode(id, request.mail().trackingId());
-            report(new DeliveryEvent(type, List.of(code), ANN, NOON, "x", null, null));
+            report(new DeliveryEvent(type, List.of(code), ANN, NOON, "x", null, null, BounceDetails.NONE));
             return new SendReceipt(ACCEPTED);
         });
         send(null);
 
         assertThat(find(id).state()).isEqualTo(state);
         assertThat(find(id).attempts()).isEqualTo(attempts);
-        assertThat(store().liftSuppression(new EmailAddress(ANN))).isEqualTo(type == Type.SUPPRESSED);
+        assertThat(StoreActions.liftSuppression(store(), new EmailAddress(ANN))).isEqualTo(type == Type.SUPPRESSED);
     }
 
     @Test
     void an_address_on_the_providers_list_is_suppressed_for_the_fallback_too() throws SQLException {
         UUID first = enqueue();
         attempt(ACCEPTED);
-        report(new DeliveryEvent(Type.SUPPRESSED, List.of(code()), ANN, NOON, "id-" + first, null, "Listed"));
+        report(new DeliveryEvent(
+                Type.SUPPRESSED, List.of(code()), ANN, NOON, "id-" + first, null, "Listed", BounceDetails.NONE));
         UUID second = enqueue();
         primary.answer(REFUSED_CONNECTION);
         send(new NamedGateway("ses", fallback));
@@ -357,13 +366,16 @@ public abstract class DeliveryContract {
         UUID id = enqueue();
         attempt(ACCEPTED);
         String theirs = "id-" + id;
-        assertThat(report(new DeliveryEvent(Type.HARD_BOUNCE, List.of(), ANN, NOON, theirs + "0", null, null)))
+        assertThat(report(new DeliveryEvent(
+                        Type.HARD_BOUNCE, List.of(), ANN, NOON, theirs + "0", null, null, BounceDetails.NONE)))
                 .isFalse();
-        assertThat(report(new DeliveryEvent(Type.HARD_BOUNCE, List.of(), "bob@mail.example", NOON, theirs, null, null)))
+        assertThat(report(new DeliveryEvent(
+                        Type.HARD_BOUNCE, List.of(), "bob@mail.example", NOON, theirs, null, null, BounceDetails.NONE)))
                 .isFalse();
         assertThat(find(id).bounce()).isNull();
 
-        assertThat(report(new DeliveryEvent(Type.HARD_BOUNCE, List.of(), ANN, NOON, theirs, null, null)))
+        assertThat(report(new DeliveryEvent(
+                        Type.HARD_BOUNCE, List.of(), ANN, NOON, theirs, null, null, BounceDetails.NONE)))
                 .isTrue();
         assertThat(find(id).bounce().type()).isEqualTo(BounceType.HARD);
     }
@@ -374,9 +386,10 @@ public abstract class DeliveryContract {
         attempt(NO_REPLY);
         for (Type type : Type.values()) {
             TrackingCode guessed = new TrackingCode(id, UUID.randomUUID());
-            report(new DeliveryEvent(type, List.of(guessed), ANN, NOON, "x", null, null));
-            report(new DeliveryEvent(type, List.of(code()), "bob@mail.example", NOON, "x", null, null));
-            report(new DeliveryEvent(type, List.of(), ANN, NOON, "x", null, null));
+            report(new DeliveryEvent(type, List.of(guessed), ANN, NOON, "x", null, null, BounceDetails.NONE));
+            report(new DeliveryEvent(
+                    type, List.of(code()), "bob@mail.example", NOON, "x", null, null, BounceDetails.NONE));
+            report(new DeliveryEvent(type, List.of(), ANN, NOON, "x", null, null, BounceDetails.NONE));
         }
         assertThat(find(id).state()).isEqualTo(MailState.PENDING);
         assertThat(find(id).bounce()).isNull();
@@ -389,11 +402,11 @@ public abstract class DeliveryContract {
         attempt(ACCEPTED);
         report(Type.HARD_BOUNCE, NOON.plusSeconds(60));
         report(Type.DELIVERED, NOON);
-        assertThat(store().liftSuppression(new EmailAddress(ANN))).isTrue();
+        assertThat(StoreActions.liftSuppression(store(), new EmailAddress(ANN))).isTrue();
         report(Type.HARD_BOUNCE, NOON.plusSeconds(60));
         report(Type.DELIVERED, NOON.plusSeconds(5));
 
-        assertThat(store().liftSuppression(new EmailAddress(ANN))).isFalse();
+        assertThat(StoreActions.liftSuppression(store(), new EmailAddress(ANN))).isFalse();
         assertThat(find(id).bounce().type()).isEqualTo(BounceType.HARD);
         assertThat(delivery(id).deliveredAt()).isEqualTo(NOON);
         assertThat(delivered).containsExactly(id);

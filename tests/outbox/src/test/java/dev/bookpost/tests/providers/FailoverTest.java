@@ -11,6 +11,7 @@ import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.Providers.NamedGateway;
+import dev.bookpost.application.outbox.TestDispatch;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
@@ -22,6 +23,7 @@ import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.store.StoreActions;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -53,7 +55,7 @@ class FailoverTest {
     @BeforeEach
     void start() {
         Stream.of("email_outbox", "email_history").forEach(table -> DB.execute("delete from " + table));
-        dispatcher = new Dispatcher(
+        dispatcher = TestDispatch.dispatcher(
                 store,
                 new MailRules(Duration.ofMinutes(1), 3, MOMENT),
                 new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(20), Duration.ofSeconds(10)),
@@ -91,7 +93,7 @@ class FailoverTest {
 
     /** As "Try now" in the console does. */
     private void endPauses() {
-        store.setPaused(false);
+        StoreActions.setPaused(store, false);
     }
 
     static Stream<Arguments> outages() {

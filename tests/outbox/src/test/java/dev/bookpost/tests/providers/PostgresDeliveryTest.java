@@ -1,7 +1,7 @@
 package dev.bookpost.tests.providers;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.tests.TestDatabase;
 import java.time.Duration;
@@ -17,7 +17,7 @@ class PostgresDeliveryTest extends DeliveryContract {
     private static final HikariDataSource POOL = TestDatabase.pool(TestDatabase.createOutbox("deliveries"));
     private static final DSLContext DB = DSL.using(POOL, SQLDialect.POSTGRES);
 
-    private final LibraryStore store = new JooqOutboxStore(POOL, null);
+    private final OutboxStore store = new JooqOutboxStore(POOL, null);
 
     @BeforeEach
     void empty() {
@@ -31,7 +31,7 @@ class PostgresDeliveryTest extends DeliveryContract {
     }
 
     @Override
-    protected LibraryStore store() {
+    protected OutboxStore store() {
         return store;
     }
 

@@ -1,6 +1,6 @@
 package dev.bookpost.tests.providers;
 
-import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.tests.store.StoreUnderTest;
 import java.time.Duration;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ public abstract class ProviderContract extends DeliveryContract {
     }
 
     @Override
-    protected LibraryStore store() {
+    protected OutboxStore store() {
         return database.store;
     }
 

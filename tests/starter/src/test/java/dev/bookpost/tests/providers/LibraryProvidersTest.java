@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.bookpost.application.outbox.AlertOperatorUseCase;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.MailState;
@@ -354,7 +353,7 @@ class LibraryProvidersTest extends SpringHost {
     @ValueSource(strings = {"ses", "resend", "postmark"})
     void a_bounce_in_an_event_is_reported_even_without_a_webhook(String name) {
         StandIn api = closeLater(StandIn.of(name));
-        LogRecorder log = closeLater(new LogRecorder(AlertOperatorUseCase.class.getName()));
+        LogRecorder log = closeLater(new LogRecorder("dev.bookpost.application.outbox.AlertOperatorUseCase"));
         outbox = through(api.url()).open();
         UUID id = commit(welcome(ANN));
         Eventually.until(() -> state(id) == MailState.SENT);

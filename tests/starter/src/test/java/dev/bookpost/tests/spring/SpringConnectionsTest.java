@@ -237,7 +237,7 @@ class SpringConnectionsTest extends SpringHost {
                     .singleElement()
                     .asString()
                     .contains("could not connect", "nobody")
-                    .doesNotContain("PostgresMailOutbox");
+                    .doesNotContain("JdbcMailOutbox");
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.ClaimEmailsUseCase;
 import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.TestDispatch;
 import dev.bookpost.application.outbox.internal.DispatchTransactions;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.operations.DeadBatches;
@@ -12,9 +13,10 @@ import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.domain.outbox.ClaimSource;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
@@ -147,11 +149,11 @@ public abstract class FloodContract extends PageTextsContract {
                 database.store,
                 RecipientLimit.NONE.withMax(3),
                 new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime));
-        ClaimEmailsUseCase claim =
-                new ClaimEmailsUseCase(limited, gateway, OutboxOptions.DEFAULT.rules(), new DispatchObserver() {});
+        ClaimEmailsUseCase claim = new ClaimEmailsUseCase(
+                limited, ClaimSource.QUEUE, OutboxOptions.DEFAULT.rules(), new DispatchObserver() {});
 
-        assertThat(claim.claimDue(1).leased()).hasSize(1);
-        assertThat(claim.claimDue(20).leased()).hasSize(2);
+        assertThat(TestDispatch.claimDue(claim, 1).leased()).hasSize(1);
+        assertThat(TestDispatch.claimDue(claim, 20).leased()).hasSize(2);
         assertThat(outbox.stats().dead()).isEqualTo(3);
     }
 
@@ -160,10 +162,9 @@ public abstract class FloodContract extends PageTextsContract {
         outbox = builder().maxPerRecipient(1).build();
         List<UUID> ids = loop(3, ANN);
         outbox.sendDue();
-        Operations command = new Operations((OperatorStore) database.store, new Operator("shell", true, true));
+        Operations command = new Operations(database.store, new Operator("shell", true, true));
 
-        assertThat(new DeadBatches(
-                                new OperatorRepository.DeadFilter(OperatorRepository.Filter.ANY, ids, null, null), null)
+        assertThat(new DeadBatches(new OperatorRepository.DeadFilter(EmailQuery.ANY.among(ids), null))
                         .requeue(command, false, 3)
                         .done())
                 .isZero();

@@ -2,11 +2,13 @@ package dev.bookpost.tests.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.AlertOperatorUseCase;
+import dev.bookpost.application.outbox.TestAlerts;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
+import dev.bookpost.application.outbox.internal.alerts.OperatorAlerts;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.Reason;
@@ -14,6 +16,7 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
@@ -53,14 +56,15 @@ public abstract class LossContract extends StoreFixture {
     private final UUID dispatcher = UUID.randomUUID();
 
     private void report(UUID from, RelayState state) {
-        database.store.call(tx -> Optional.ofNullable(tx.report(from, state, null)));
+        database.store.call(tx -> Optional.ofNullable(
+                tx.report(from, new DispatcherReport(state, null, 0, 0)).retryAt()));
     }
 
     /** Returns what a new process says before it exits, without the time from which it counts. */
     private List<String> alerts(RelayState state) {
         report(dispatcher, state);
         List<String> alerts = new ArrayList<>();
-        new AlertOperatorUseCase(database.store, () -> false, alerts::add, InstantSource.system()).checkAtExit();
+        TestAlerts.of(database.store, alerts::add, InstantSource.system()).checkAtExit();
         return alerts.stream()
                 .map(text -> text.replaceFirst("Since .*? UTC, ", ""))
                 .toList();
@@ -79,7 +83,7 @@ public abstract class LossContract extends StoreFixture {
     }
 
     private void bounce(List<UUID> ids, BounceType type, String status) {
-        ids.forEach(id -> database.store.bounces().add(id, type, status));
+        ids.forEach(id -> database.store.bounces().add(id, type, status, BounceDetails.NONE));
     }
 
     @Test
@@ -137,9 +141,8 @@ public abstract class LossContract extends StoreFixture {
     void emails_that_the_provider_did_not_send_are_reported_with_its_words() {
         List<UUID> ids = send(8, "member");
         database.store.call(tx -> {
-            ids.forEach(id -> tx.deliveries()
-                    .orElseThrow()
-                    .merge(Map.of(id, new Delivery("resend", null, null, "reached_daily_quota"))));
+            ids.forEach(
+                    id -> tx.deliveries().merge(Map.of(id, new Delivery("resend", null, null, "reached_daily_quota"))));
             return ids;
         });
         bounce(ids, BounceType.SOFT, null);
@@ -321,7 +324,7 @@ public abstract class LossContract extends StoreFixture {
             List<Mail> refused = tx.lockDue(emails).stream()
                     .map(mail -> mail.with(MailRules.onHeld(mail, HOUR), new Reply(554, "554 Spam")))
                     .toList();
-            tx.waits().orElseThrow().save(refused, new WaitRepository.Wait(cause, WaitRepository.Wait.NOT_HELD));
+            tx.waits().save(refused, new WaitRepository.Wait(cause, WaitRepository.Wait.NOT_HELD));
             return refused;
         });
     }
@@ -344,10 +347,10 @@ public abstract class LossContract extends StoreFixture {
         commit(welcome(ANN));
         database.passTime(Duration.ofMinutes(5));
         report(dispatcher, RelayState.REACHABLE);
-        database.store.renewReport(dispatcher, null, rest);
+        database.store.renewHeartbeat(dispatcher, null, rest);
         List<String> alerts = new ArrayList<>();
         AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
-        AlertOperatorUseCase other = new AlertOperatorUseCase(database.store, () -> false, alerts::add, now::get);
+        OperatorAlerts other = TestAlerts.of(database.store, alerts::add, now::get);
 
         other.check();
         now.updateAndGet(time -> time.plusSeconds(40));
@@ -447,18 +450,14 @@ public abstract class LossContract extends StoreFixture {
     @Test
     void a_failing_webhook_is_logged_and_shown_until_a_test_alert_is_accepted() throws IOException {
         try (MockEndpoint webhook = new MockEndpoint(number -> "<b>Answer</b> for /secret-token");
-                LogRecorder log = new LogRecorder(AlertOperatorUseCase.class.getName())) {
+                LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.AlertOperatorUseCase")) {
             webhook.status = 400;
             outbox = builder()
                     .alertWebhook(webhook.url().resolve("secret-token"))
                     .build();
             assertThat(console.page("/")).contains("Alerts are set up", "Send a test alert");
             dead(welcome(ANN), Reason.REFUSED, "550 <!channel> @everyone");
-            new AlertOperatorUseCase(
-                            database.store,
-                            () -> false,
-                            new WebhookAlertChannel(webhook.url(), ""),
-                            InstantSource.system())
+            TestAlerts.of(database.store, new WebhookAlertChannel(webhook.url(), ""), InstantSource.system())
                     .checkAtExit();
 
             assertThat(webhook.requests)

@@ -2,8 +2,9 @@ package dev.bookpost.tests.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.AlertOperatorUseCase;
+import dev.bookpost.application.outbox.TestAlerts;
 import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
@@ -12,11 +13,12 @@ import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.WaitRepository.Wait;
 import dev.bookpost.domain.outbox.internal.health.DelayRule;
 import dev.bookpost.outbox.JdbcMailOutbox;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.operations.SubjectSearchContract;
+import dev.bookpost.tests.store.StoreActions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -40,14 +42,15 @@ public abstract class ReportContract extends SubjectSearchContract {
     private final UUID dispatcher = UUID.randomUUID();
 
     private void report(RelayState state) {
-        database.store.call(tx -> Optional.ofNullable(tx.report(dispatcher, state, null)));
+        database.store.call(tx -> Optional.ofNullable(
+                tx.report(dispatcher, new DispatcherReport(state, null, 0, 0)).retryAt()));
     }
 
     /** Returns what a new process says before it exits, without the time from which it counts. */
     private List<String> alertsOfProcess(RelayState state) {
         report(state);
         List<String> alerts = new ArrayList<>();
-        new AlertOperatorUseCase(database.reopen(), () -> false, alerts::add, InstantSource.system()).checkAtExit();
+        TestAlerts.of(database.reopen(), alerts::add, InstantSource.system()).checkAtExit();
         return alerts.stream()
                 .map(text -> text.replaceFirst("Since \\d+ \\w+ \\d\\d:\\d\\d UTC, ", ""))
                 .toList();
@@ -68,7 +71,6 @@ public abstract class ReportContract extends SubjectSearchContract {
     private void markDue(String cause, String reply) {
         database.store.call(tx -> {
             tx.waits()
-                    .orElseThrow()
                     .save(
                             tx.lockDue(100).stream()
                                     .map(mail -> mail.with(
@@ -91,7 +93,6 @@ public abstract class ReportContract extends SubjectSearchContract {
     private void makeDue(UUID id) {
         database.store.call(tx -> {
             tx.deliveries()
-                    .orElseThrow()
                     .lockUnfinished(id)
                     .ifPresent(mail -> tx.save(List.of(mail.with(mail.progress().waitingFor(Duration.ZERO)))));
             return id;
@@ -207,7 +208,7 @@ public abstract class ReportContract extends SubjectSearchContract {
         UUID bulk = commit(welcome(ANN).bulk().expiresAt(tomorrow));
         UUID locked = commit(welcome(ANN).expiresAt(tomorrow));
         UUID later = commit(welcome(ANN).expiresAt(tomorrow.plus(Duration.ofDays(2))));
-        database.store.setPaused(true);
+        StoreActions.setPaused(database.store, true);
         database.backdate("expires_at", Duration.ofHours(25));
         assertThat(console.page("/")).contains("3 emails have expired");
 
@@ -361,7 +362,7 @@ public abstract class ReportContract extends SubjectSearchContract {
         List<String> alerts = new CopyOnWriteArrayList<>();
         try (JdbcMailOutbox running =
                         production.alerts(alerts::add).pollInterval(HOUR).open();
-                JdbcMailOutbox development = MailOutbox.builderFor(database.reopen())
+                JdbcMailOutbox development = TestOutboxes.builderFor(database.reopen())
                         .url("capture://default")
                         .from("dev@shop.example")
                         .build()) {

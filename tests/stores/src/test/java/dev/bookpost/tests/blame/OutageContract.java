@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.providers.StandIn;
 import dev.bookpost.tests.smtp.MockProvider;
@@ -58,7 +58,7 @@ public abstract class OutageContract extends WaitContract {
 
     /** Returns a builder for the transport under test. */
     protected MailOutboxBuilder sendingTo(String url) {
-        return MailOutbox.builderFor(database.store)
+        return TestOutboxes.builderFor(database.store)
                 .url(url)
                 .from("hello@shop.example")
                 .retryDelay(MOMENT)
@@ -216,10 +216,7 @@ public abstract class OutageContract extends WaitContract {
         waiting.forEach(id -> Eventually.within(PATIENCE, () -> database.prolongHold(id)));
 
         free.set(3);
-        database.store.call(tx -> {
-            tx.waits().orElseThrow().wake(waiting.getLast());
-            return true;
-        });
+        database.wake(waiting.getLast());
 
         Eventually.within(PATIENCE, () -> smtp.accepted.size() == 3);
         assertThat(smtp.recipients()).allMatch(recipient -> recipient.endsWith("@mail.example"));
@@ -257,7 +254,7 @@ public abstract class OutageContract extends WaitContract {
     @Test
     void four_days_without_a_process_do_not_use_up_an_emails_last_try() {
         smtp.answer("DOT", "421 4.3.0 Temporary System Problem");
-        use(MailOutbox.builderFor(database.store).url(urlOf(smtp)).from("hello@shop.example"));
+        use(TestOutboxes.builderFor(database.store).url(urlOf(smtp)).from("hello@shop.example"));
         UUID id = commit(1).getFirst();
         outbox.sendDue();
         database.passTime(Duration.ofDays(4));

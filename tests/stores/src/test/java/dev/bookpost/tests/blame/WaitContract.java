@@ -2,8 +2,9 @@ package dev.bookpost.tests.blame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.AlertOperatorUseCase;
+import dev.bookpost.application.outbox.TestAlerts;
 import dev.bookpost.domain.outbox.DelayedEmails;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -38,7 +39,7 @@ abstract class WaitContract extends StoreFixture {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private <R> R waits(Function<WaitRepository, R> work) {
-        return database.store.call(tx -> work.apply(tx.waits().orElseThrow()));
+        return database.store.call(tx -> work.apply(tx.waits()));
     }
 
     private UUID waiting(Wait wait) {
@@ -51,7 +52,6 @@ abstract class WaitContract extends StoreFixture {
         database.store.call(tx -> {
             Reply reply = new Reply(550, "550 <b>" + wait.cause() + " for " + ANN);
             tx.waits()
-                    .orElseThrow()
                     .save(
                             tx.lockDue(100).stream()
                                     .map(mail -> mail.with(mail.progress().waitingFor(delay), reply))
@@ -85,7 +85,9 @@ abstract class WaitContract extends StoreFixture {
         Stream.of("QUOTA", "SENDER", "SENDER", DelayRule.GREYLISTING).forEach(cause -> waiting(new Wait(cause, 7)));
         database.passTime(OVER_TWO_MINUTES);
         waiting(new Wait("LOGIN", 7));
-        database.store.call(tx -> Optional.ofNullable(tx.report(UUID.randomUUID(), RelayState.REACHABLE, null)));
+        database.store.call(tx ->
+                Optional.ofNullable(tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                        .retryAt()));
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         outbox = builder().metrics(new OutboxMetrics(registry)).build();
 
@@ -160,12 +162,9 @@ abstract class WaitContract extends StoreFixture {
         assertThat(Stream.generate(() -> waits(all -> all.wake(7, 7, 2))).limit(3))
                 .containsExactly(2, 1, 0);
         assertThat(due()).isEqualTo(party);
-        waits(all -> {
-            Stream.of(leased, other, retried).forEach(all::wake);
-            return all;
-        });
+        waits(all -> all.wake(0, Integer.MAX_VALUE, 10));
         assertThat(due()).hasSize(4).endsWith(other);
-        assertThat(database.store.<Optional<Mail>>call(OutboxRepository::lockLost))
+        assertThat(database.store.<Optional<Mail>>call(OutboxRepository::lockAbandoned))
                 .isEmpty();
     }
 
@@ -200,8 +199,10 @@ abstract class WaitContract extends StoreFixture {
         database.passTime(OVER_TWO_MINUTES);
         List<String> alerts = new ArrayList<>();
         Runnable newProcess = () -> {
-            database.store.call(tx -> Optional.ofNullable(tx.report(id, RelayState.REACHABLE, null)));
-            new AlertOperatorUseCase(database.store, () -> false, alerts::add, InstantSource.system()).check();
+            database.store.call(tx ->
+                    Optional.ofNullable(tx.report(id, new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                            .retryAt()));
+            TestAlerts.of(database.store, alerts::add, InstantSource.system()).check();
         };
 
         newProcess.run();
@@ -221,7 +222,7 @@ abstract class WaitContract extends StoreFixture {
     void without_a_webhook_a_short_lived_process_logs_its_alert() {
         gateway.answerWith(mail -> new SendOutcome.Unreachable(new Reply(535, "535 No"), RelayState.PASSWORD_REFUSED));
         UUID id = commit(welcome(ANN));
-        try (LogRecorder log = new LogRecorder(AlertOperatorUseCase.class.getName())) {
+        try (LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.AlertOperatorUseCase")) {
             outbox.start();
             Eventually.until(() -> !status(id).log().isEmpty());
             outbox.resume(); // instead of waiting for the next probe

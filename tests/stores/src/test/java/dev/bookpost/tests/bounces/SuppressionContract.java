@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.operations.ErasureContract;
 import java.util.UUID;
@@ -30,9 +31,11 @@ public abstract class SuppressionContract extends ErasureContract {
         assertThat(bounces.matches(new TrackingCode(id, UUID.randomUUID()), ann))
                 .isFalse();
         assertThat(bounces.awaits(code, ann, BounceType.HARD)).isTrue();
-        assertThat(bounces.add(id, BounceType.HARD, "5.1.1")).isTrue();
-        assertThat(bounces.add(id, BounceType.HARD, "5.1.1")).isFalse();
-        assertThat(bounces.add(id, BounceType.SOFT, null)).isTrue();
+        assertThat(bounces.add(id, BounceType.HARD, "5.1.1", BounceDetails.NONE))
+                .isTrue();
+        assertThat(bounces.add(id, BounceType.HARD, "5.1.1", BounceDetails.NONE))
+                .isFalse();
+        assertThat(bounces.add(id, BounceType.SOFT, null, BounceDetails.NONE)).isTrue();
 
         assertThat(bounces.awaits(code, ann, BounceType.HARD)).isFalse();
         assertThat(bounces.count(BounceType.HARD)).isEqualTo(1);
@@ -62,7 +65,7 @@ public abstract class SuppressionContract extends ErasureContract {
     void stronger_evidence_suppresses_an_address_whatever_was_refused_before_or_after(String evidence) {
         UUID first = dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
         if (evidence.equals("bounce")) {
-            database.store.bounces().add(first, BounceType.HARD, "5.1.1");
+            database.store.bounces().add(first, BounceType.HARD, "5.1.1", BounceDetails.NONE);
         } else {
             dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, new Reply(422, "Inactive recipient"));
         }

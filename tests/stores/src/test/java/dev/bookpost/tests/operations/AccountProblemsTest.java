@@ -2,13 +2,13 @@ package dev.bookpost.tests.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.AlertOperatorUseCase;
+import dev.bookpost.application.outbox.TestAlerts;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.JdbcMailOutbox;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.resend.LossConsole;
@@ -37,7 +37,7 @@ class AccountProblemsTest extends StoreFixture {
     }
 
     private MailOutboxBuilder through(MockProvider server) {
-        return MailOutbox.builderFor(database.store)
+        return TestOutboxes.builderFor(database.store)
                 .smtp(MailServer.unencrypted("127.0.0.1", server.port()).login("apikey", "the-password"))
                 .from("hello@shop.example");
     }
@@ -130,7 +130,7 @@ class AccountProblemsTest extends StoreFixture {
             outbox.start();
             Eventually.until(() -> outbox.stats().relay().lastError() != null);
             List<String> alerts = new ArrayList<>();
-            new AlertOperatorUseCase(database.store, () -> false, alerts::add, InstantSource.system()).checkAtExit();
+            TestAlerts.of(database.store, alerts::add, InstantSource.system()).checkAtExit();
             return List.of(
                     LossConsole.plain(console.page("")),
                     String.join(" ", alerts),

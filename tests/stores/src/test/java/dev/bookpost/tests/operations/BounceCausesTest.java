@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.internal.console.BounceSources;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.bounces.DeliveryReports;
 import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.resend.LossConsole;
@@ -118,8 +118,8 @@ class BounceCausesTest extends StoreFixture {
             """)
     void overview_names_the_step_for_this_mail_server(String host, String step, String path, String anchor) {
         for (MailOutboxBuilder each : List.of(
-                MailOutbox.builderFor(database.store).smtp(MailServer.startTls(host, 587)),
-                MailOutbox.builderFor(database.store).url("smtp://" + host))) {
+                TestOutboxes.builderFor(database.store).smtp(MailServer.startTls(host, 587)),
+                TestOutboxes.builderFor(database.store).url("smtp://" + host))) {
             outbox = each.build();
             assertThat(plain("")).contains("can’t see bounces", step, path, anchor);
         }

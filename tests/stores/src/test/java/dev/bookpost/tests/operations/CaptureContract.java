@@ -13,9 +13,9 @@ import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.store.StoreFixture;
@@ -39,7 +39,7 @@ public abstract class CaptureContract extends StoreFixture {
     private static final String KEY = "0123456789abcdef0123456789abcdef";
 
     private MailOutboxBuilder capturing() {
-        return MailOutbox.builderFor(database.store).url("capture://default").from("hello@shop.example");
+        return TestOutboxes.builderFor(database.store).url("capture://default").from("hello@shop.example");
     }
 
     @BeforeEach
@@ -58,7 +58,7 @@ public abstract class CaptureContract extends StoreFixture {
     }
 
     private CaptureRepository repository() {
-        return database.store.captures().orElseThrow();
+        return database.store.captures();
     }
 
     @Test

@@ -3,13 +3,14 @@ package dev.bookpost.tests.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.outbox.EmailFilter;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.alerts.ReportContract;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -75,7 +76,8 @@ public abstract class ConsoleContract extends ReportContract {
 
         database.passTime(Duration.ofMinutes(2));
         console.post("/", "do=resume"); // "Retry now" starts no new minute
-        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
+        database.store.call(tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                .retryAt());
         assertThat(console.page("/")).contains("being picked up");
     }
 
@@ -90,7 +92,9 @@ public abstract class ConsoleContract extends ReportContract {
         assertThat(console.page("/")).doesNotContain("keeping up");
 
         database.passTime(Duration.ofMinutes(2));
-        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, "554 Content rejected"));
+        database.store.call(tx -> tx.report(
+                        UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, "554 Content rejected", 0, 0))
+                .retryAt());
         assertThat(console.page("/")).contains("keeping up").doesNotContain("Content rejected");
     }
 
@@ -99,7 +103,8 @@ public abstract class ConsoleContract extends ReportContract {
         commit(welcome(ANN));
         database.passTime(Duration.ofMinutes(4));
         console.post("/", "do=resume");
-        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
+        database.store.call(tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                .retryAt());
     }
 
     @Test
@@ -178,7 +183,7 @@ public abstract class ConsoleContract extends ReportContract {
                 welcome("a'b&c@mail.example").kind(HOSTILE).reference(HOSTILE).html(HOSTILE),
                 Reason.NO_SUCH_ADDRESS,
                 "550 " + HOSTILE);
-        outbox = MailOutbox.builderFor(database.store)
+        outbox = TestOutboxes.builderFor(database.store)
                 .url("capture://default")
                 .from("hello@shop.example")
                 .build();
@@ -188,7 +193,9 @@ public abstract class ConsoleContract extends ReportContract {
                 .html(HOSTILE)
                 .attach("<img src=x>.html", "text/html", new byte[] {'<'}));
         outbox.sendDue();
-        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REJECTING, HOSTILE));
+        database.store.call(
+                tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REJECTING, HOSTILE, 0, 0))
+                        .retryAt());
         String typed = URLEncoder.encode(HOSTILE, UTF_8);
 
         List<String> pages = Stream.concat(

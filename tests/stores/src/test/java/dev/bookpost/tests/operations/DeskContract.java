@@ -12,22 +12,20 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.DispatcherReport;
-import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.LogEntry;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.Act;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadGroup;
-import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.OperatorRepository.Minute;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
@@ -53,14 +51,14 @@ abstract class DeskContract extends StoreFixture {
     protected static final String BOB = "bob@mail.example";
     static final Set<MailState> ANY_STATE = EnumSet.allOf(MailState.class);
     private static final String OPERATOR = "운영자";
-    private static final DeadFilter ANY_DEAD = new DeadFilter(Filter.ANY, null, null, null);
+    private static final DeadFilter ANY_DEAD = new DeadFilter(EmailQuery.ANY, null);
 
     <R> R desk(Function<OperatorRepository, R> work) {
-        return ((OperatorStore) database.store).manage(work);
+        return database.store.manage(work);
     }
 
     private Operations operations() {
-        return new Operations((OperatorStore) database.store, new Operator(OPERATOR, true, true));
+        return new Operations(database.store, new Operator(OPERATOR, true, true));
     }
 
     @Test
@@ -86,8 +84,8 @@ abstract class DeskContract extends StoreFixture {
 
         CompletableFuture<BulkResult> discarded = desk(desk -> {
             desk.requeue(List.of(id), UUID.randomUUID(), OPERATOR);
-            CompletableFuture<BulkResult> waiting = CompletableFuture.supplyAsync(
-                    () -> new DeadBatches(ANY_DEAD, null).discard(operations(), false, 10));
+            CompletableFuture<BulkResult> waiting =
+                    CompletableFuture.supplyAsync(() -> new DeadBatches(ANY_DEAD).discard(operations(), false, 10));
             Eventually.until(database::hasLockWait);
             return waiting;
         });
@@ -100,29 +98,32 @@ abstract class DeskContract extends StoreFixture {
     void two_operators_requeue_an_email_once() {
         List<UUID> dead = List.of(dead(welcome(ANN), Reason.REFUSED, "no"));
 
-        int first = desk(desk -> desk.requeue(dead, UUID.randomUUID(), new EmailAddress(BOB)));
+        int first = desk(desk -> desk.requeue(dead, UUID.randomUUID(), BOB));
         int second = desk(desk -> desk.requeue(dead, UUID.randomUUID(), OPERATOR));
 
         assertThat(List.of(first, second)).containsExactly(1, 0);
-        assertThat(operations().log().latestAct(dead.getFirst()))
-                .map(Act::operator)
+        assertThat(operations().log().latestAbout(dead.getFirst()))
+                .map(LogEntry::operator)
                 .contains(BOB);
         outbox.erase(BOB);
-        assertThat(operations().log().latestAct(dead.getFirst()))
-                .map(Act::operator)
+        assertThat(operations().log().latestAbout(dead.getFirst()))
+                .map(LogEntry::operator)
                 .contains("");
     }
 
     @Test
     void erasure_finds_an_operator_whose_login_is_the_address_in_another_case() {
-        new Operations((OperatorStore) database.store, new Operator("Bob@Mail.example", true, true))
+        new Operations(database.store, new Operator("Bob@Mail.example", true, true))
                 .control()
                 .setPaused(false);
         operations().control().setPaused(false);
 
         outbox.erase(BOB);
 
-        assertThat(operations().log().acts()).extracting(Act::operator).startsWith(OPERATOR, "");
+        assertThat(operations().log().latest())
+                .filteredOn(entry -> !entry.kind().equals("ERASED"))
+                .extracting(LogEntry::operator)
+                .startsWith(OPERATOR, "");
     }
 
     @Test
@@ -149,7 +150,8 @@ abstract class DeskContract extends StoreFixture {
     }
 
     private Instant report(UUID dispatcher, RelayState state) {
-        return database.store.call(tx -> tx.report(dispatcher, state, "535 wrong password"));
+        return database.store.call(tx -> tx.report(dispatcher, new DispatcherReport(state, "535 wrong password", 0, 0))
+                .retryAt());
     }
 
     @Test
@@ -163,12 +165,9 @@ abstract class DeskContract extends StoreFixture {
         assertThat(report(UUID.randomUUID(), RelayState.UNREACHABLE))
                 .isNotNull()
                 .isNotEqualTo(before);
-        assertThat(operations().log().acts())
-                .extracting(Act::kind, Act::operator)
-                .startsWith(
-                        tuple(Act.Kind.RETRIED, OPERATOR),
-                        tuple(Act.Kind.RESUMED, OPERATOR),
-                        tuple(Act.Kind.PAUSED, OPERATOR));
+        assertThat(operations().log().latest())
+                .extracting(LogEntry::kind, LogEntry::operator)
+                .startsWith(tuple("RETRIED", OPERATOR), tuple("RESUMED", OPERATOR), tuple("PAUSED", OPERATOR));
     }
 
     @Test
@@ -180,7 +179,7 @@ abstract class DeskContract extends StoreFixture {
         commit(welcome(ANN));
         commit(welcome(ANN));
         outbox.sendDue();
-        database.store.bounces().add(slow, BounceType.SOFT, "4.2.2");
+        database.store.bounces().add(slow, BounceType.SOFT, "4.2.2", BounceDetails.NONE);
         commit(welcome(ANN));
         commit(welcome(ANN).dueAt(Instant.parse("2999-01-01T00:00:00Z")));
 
@@ -223,12 +222,12 @@ abstract class DeskContract extends StoreFixture {
         assertThat(found(all, Set.of())).isEmpty();
         assertThat(operations()
                         .emails()
-                        .countByTab(EmailQuery.of(new Filter(null, List.of("an*"), null, null)))
+                        .countByTab(EmailQuery.ANY.to(List.of("an*")))
                         .values())
                 .containsExactly(3, 1, 1, 1);
         assertThat(operations()
                         .emails()
-                        .countByTab(EmailQuery.of(new Filter(null, List.of("an_*", "%*"), null, null)))
+                        .countByTab(EmailQuery.ANY.to(List.of("an_*", "%*")))
                         .values())
                 .containsExactly(1, 1, 0, 0);
         assertThatThrownBy(() -> all.recipient("ann")).isInstanceOf(IllegalArgumentException.class);
@@ -285,20 +284,20 @@ abstract class DeskContract extends StoreFixture {
 
         try (Connection open = begin()) {
             outbox.enqueue(open, welcome(ANN));
-            assertThat(new DeadBatches(ANY_DEAD, null)
+            assertThat(new DeadBatches(ANY_DEAD)
                             .requeue(operations(), false, 600)
                             .done())
                     .isEqualTo(600);
-            assertThat(new DeadBatches(ANY_DEAD, null)
+            assertThat(new DeadBatches(ANY_DEAD)
                             .discard(operations(), false, Integer.MAX_VALUE)
                             .done())
                     .isEqualTo(501);
             open.commit();
         }
 
-        assertThat(operations().log().acts())
-                .extracting(Act::kind, Act::mails)
-                .startsWith(tuple(Act.Kind.DISCARDED, 501), tuple(Act.Kind.REQUEUED, 600));
+        assertThat(operations().log().latest())
+                .extracting(LogEntry::kind, LogEntry::emails)
+                .startsWith(tuple("DISCARDED", 501), tuple("REQUEUED", 600));
         assertThat(List.of(outbox.stats().pending(), outbox.stats().dead())).containsExactly(601, 0);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.persistence.outbox.internal.KeyRanges;
 import dev.bookpost.tests.store.StoreFixture;
 import java.util.UUID;
@@ -33,7 +34,7 @@ public abstract class ErasureContract extends StoreFixture {
         UUID named = commit(welcome(ANN).dedupKey("welcome:" + ANN));
         UUID similar = commit(welcome("mary.ann@mail.example").reference("mary.ann@mail.example"));
         outbox.sendDue();
-        database.store.bounces().add(sent, BounceType.HARD, null);
+        database.store.bounces().add(sent, BounceType.HARD, null, BounceDetails.NONE);
         UUID about = dead(
                 welcome("staff@shop.example").reference("signup:" + ANN).group(ANN),
                 Reason.REFUSED,

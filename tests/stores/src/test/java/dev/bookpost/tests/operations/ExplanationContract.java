@@ -2,16 +2,16 @@ package dev.bookpost.tests.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.AlertOperatorUseCase;
+import dev.bookpost.application.outbox.TestAlerts;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.outbox.JdbcMailOutbox;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.bounces.DeliveryReports;
 import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.providers.StandIn;
@@ -69,7 +69,7 @@ abstract class ExplanationContract extends StoreFixture {
         Mail email = gateway.given().getLast();
         String tag = new TrackingCode(email.id(), email.trackingId()).text().replace('.', '_');
         try (StandIn standIn = StandIn.of(provider);
-                JdbcMailOutbox receiver = MailOutbox.builderFor(database.store)
+                JdbcMailOutbox receiver = TestOutboxes.builderFor(database.store)
                         .url(standIn.url())
                         .from("hello@shop.example")
                         .build()) {
@@ -108,7 +108,7 @@ abstract class ExplanationContract extends StoreFixture {
                         StandIn.Event.SOFT_BOUNCE,
                         json -> json.replace("mailbox full", text.replace("\u001b", "\\u001b")));
             }
-            new AlertOperatorUseCase(database.store, () -> false, alert -> {}, InstantSource.system()).checkAtExit();
+            TestAlerts.of(database.store, alert -> {}, InstantSource.system()).checkAtExit();
             assertThat(log.messages())
                     .anyMatch(line -> line.contains("has bounced"))
                     .noneMatch(line -> line.contains("very long"));

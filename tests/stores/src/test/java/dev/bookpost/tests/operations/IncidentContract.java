@@ -6,10 +6,10 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.Suppression;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.testkit.OutboxContract;
@@ -41,8 +41,8 @@ public abstract class IncidentContract extends StoreFixture {
     }
 
     private List<Suppression> suppressions() {
-        return ((OperatorStore) database.store)
-                .manage(desk -> desk.suppressions(new Page.Request(null, 100)))
+        return database.store
+                .manage(desk -> desk.suppressions().list(new Page.Request(null, 100)))
                 .items();
     }
 
@@ -60,14 +60,16 @@ public abstract class IncidentContract extends StoreFixture {
     private UUID bounced(String address, BounceType type) {
         UUID id = commit(welcome(address));
         outbox.sendDue();
-        database.store.bounces().add(id, type, null);
+        database.store.bounces().add(id, type, null, BounceDetails.NONE);
         return id;
     }
 
     @Test
     void resending_for_unknown_addresses_also_lifts_the_refusals_of_skipped_emails() {
         refusedAndExpired(ANN);
-        database.store.bounces().add(refusedAndExpired("bounced@mail.example"), BounceType.HARD, "5.1.1");
+        database.store
+                .bounces()
+                .add(refusedAndExpired("bounced@mail.example"), BounceType.HARD, "5.1.1", BounceDetails.NONE);
         dead(welcome("replaced@mail.example").group("order"), Reason.NO_SUCH_ADDRESS, UNKNOWN);
         commit(welcome("replaced@mail.example").group("order"));
         dead(welcome("other@mail.example").kind("other"), Reason.NO_SUCH_ADDRESS, UNKNOWN);
@@ -117,9 +119,7 @@ public abstract class IncidentContract extends StoreFixture {
         dead(welcome("inactive@mail.example"), Reason.NO_SUCH_ADDRESS, new Reply(422, "Inactive recipient"));
         UUID listed = bounced("listed@mail.example", BounceType.HARD);
         database.store.call(tx -> {
-            tx.deliveries()
-                    .orElseThrow()
-                    .merge(Map.of(listed, new Delivery("ses", null, null, "OnAccountSuppressionList")));
+            tx.deliveries().merge(Map.of(listed, new Delivery("ses", null, null, "OnAccountSuppressionList")));
             return listed;
         });
         bounced("wrong@mail.example", BounceType.HARD);

@@ -6,10 +6,12 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.outbox.EmailFilter;
@@ -59,7 +61,7 @@ public abstract class LargeConsoleContract extends StoreFixture {
         addAddressesBeforeAnn();
         UUID id = dead(welcome(ANN).kind("code").reference("order:1"), Reason.REFUSED, "no");
         List<String> pages = pages(id, kept);
-        OperatorStore counting = counting((OperatorStore) database.store);
+        OutboxStore counting = counting(database.store);
         ConsoleClient console = new ConsoleClient(
                 () -> OutboxConsole.builder(builderFor(counting).build()));
 
@@ -95,8 +97,8 @@ public abstract class LargeConsoleContract extends StoreFixture {
         database.addHistory(9_999, "concat('lost', n, '@mail.example')");
         database.bounceAllSent();
         database.vacuum();
-        ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(
-                builderFor(counting((OperatorStore) database.store)).build()));
+        ConsoleClient console = new ConsoleClient(
+                () -> OutboxConsole.builder(builderFor(counting(database.store)).build()));
 
         reads.set(0);
         console.page("/mails?q=" + ANN);
@@ -120,12 +122,10 @@ public abstract class LargeConsoleContract extends StoreFixture {
 
     @Test
     void the_search_for_bounces_skips_a_limited_number_of_complaints() {
-        database.store.bounces().add(commit(welcome(ANN)), BounceType.SOFT, "5.7.26");
+        database.store.bounces().add(commit(welcome(ANN)), BounceType.SOFT, "5.7.26", BounceDetails.NONE);
         database.passTime(Duration.ofMinutes(1));
-        Supplier<List<UndeliveredEmail>> found = () -> database.store
-                .readProblems(
-                        problems -> problems.undeliveredAfter(Instant.EPOCH).emails())
-                .orElseThrow();
+        Supplier<List<UndeliveredEmail>> found = () -> database.store.readProblems(
+                problems -> problems.undeliveredAfter(Instant.EPOCH).emails());
 
         IntStream.range(0, 9).forEach(batch -> database.addComplaints());
         assertThat(found.get()).hasSize(1);
@@ -206,7 +206,8 @@ public abstract class LargeConsoleContract extends StoreFixture {
         outbox.sendDue();
         UUID copy = outbox.resend(id).id();
         outbox.sendDue();
-        List.of(id, copy).forEach(each -> database.store.bounces().add(each, BounceType.SOFT, "5.7.26"));
+        List.of(id, copy)
+                .forEach(each -> database.store.bounces().add(each, BounceType.SOFT, "5.7.26", BounceDetails.NONE));
         return id;
     }
 
@@ -219,8 +220,8 @@ public abstract class LargeConsoleContract extends StoreFixture {
 
     private long readsOfRetention() {
         reads.set(0);
-        counting((OperatorStore) database.store).manage(desk -> {
-            ResendRepository kept = desk.internal().resends().orElseThrow();
+        counting(database.store).manage(desk -> {
+            ResendRepository kept = desk.resends();
             return List.of(
                     kept.shorten(KeepPolicy.of(WEEK, WEEK, Set.of()), 500), kept.deleteEnded(Instant.EPOCH, 500));
         });
@@ -229,7 +230,7 @@ public abstract class LargeConsoleContract extends StoreFixture {
 
     private BulkResult countedRetry(EmailFilter filter, Reason reason) {
         reads.set(0);
-        return builderFor(counting((OperatorStore) database.store)).build().requeueAll(filter, reason, false);
+        return builderFor(counting(database.store)).build().requeueAll(filter, reason, false);
     }
 
     /** The application's connections fail instead of waiting for a lock. */
@@ -277,25 +278,27 @@ public abstract class LargeConsoleContract extends StoreFixture {
             byPage.put(page, reads.get());
         }
         reads.set(0);
-        counting((OperatorStore) database.store).manage(desk -> desk.busyRecipients(100, Duration.ofDays(30)));
+        counting(database.store).manage(desk -> desk.busyRecipients(100, Duration.ofDays(30)));
         byPage.put("the flood check", reads.get());
         reads.set(0);
-        OperatorStore store = counting((OperatorStore) database.store);
+        OutboxStore store = counting(database.store);
         Instant longAgo = Instant.now().minus(Duration.ofDays(30));
-        store.manage(desk -> desk.problems()
-                .map(problems -> List.of(
-                        Losses.since(problems, longAgo),
-                        problems.delayedAfter(longAgo),
-                        problems.countDelivered(longAgo, Instant.now(), 100),
-                        problems.hasSentAfter(longAgo),
-                        problems.failureStarts(),
-                        problems.sentLate(longAgo, longAgo))));
+        store.manage(desk -> {
+            ProblemRepository problems = desk.problems();
+            return List.of(
+                    Losses.since(problems, longAgo),
+                    problems.delayedAfter(longAgo),
+                    problems.countDelivered(longAgo, Instant.now(), 100),
+                    problems.hasSentAfter(longAgo),
+                    problems.failureStarts(),
+                    problems.sentLate(longAgo, longAgo));
+        });
         assertThat(reads.get()).isPositive();
         byPage.put("a report about all of them", reads.get());
 
         byPage.put("the search for expired emails", database.store.call(outbox -> {
             long before = database.reads(outbox);
-            assertThat(outbox.waits().orElseThrow().lockExpired(500)).isEmpty();
+            assertThat(outbox.waits().lockExpired(500)).isEmpty();
             return database.reads(outbox) - before;
         }));
         byPage.put("the retention of kept contents", readsOfRetention());
@@ -303,9 +306,9 @@ public abstract class LargeConsoleContract extends StoreFixture {
     }
 
     @SuppressWarnings("unchecked") // The argument of manage.
-    private OperatorStore counting(OperatorStore store) {
-        return (OperatorStore) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {OperatorStore.class}, (proxy, method, arguments) -> {
+    private OutboxStore counting(OutboxStore store) {
+        return (OutboxStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {OutboxStore.class}, (proxy, method, arguments) -> {
                     if (!method.getName().equals("manage")) {
                         return method.invoke(store, arguments);
                     }

@@ -3,6 +3,7 @@ package dev.bookpost.tests.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
@@ -49,7 +50,8 @@ public abstract class PageTextsContract extends SearchContract {
     void a_link_that_a_reply_quotes_is_hidden_with_the_contents() {
         String reply = "550 Blocked URL https://shop.example/reset?token=s3cret and shop.example/r/s3cret";
         UUID id = dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, reply);
-        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REJECTING, reply));
+        database.store.call(tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REJECTING, reply, 0, 0))
+                .retryAt());
 
         assertThat(List.of("/", "/mails/" + id, "/suppressions"))
                 .map(withoutContents::page)
@@ -167,7 +169,9 @@ public abstract class PageTextsContract extends SearchContract {
 
     @Test
     void a_refused_login_is_called_a_stop_as_in_the_alert() {
-        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.PASSWORD_REFUSED, "535 No"));
+        database.store.call(
+                tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.PASSWORD_REFUSED, "535 No", 0, 0))
+                        .retryAt());
 
         assertThat(console.page("/")).contains("Sending has stopped").doesNotContain("Sending is delayed");
     }

@@ -4,20 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.Delivery;
-import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
-import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxActions;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.testkit.OutboxContract;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -52,7 +46,7 @@ abstract class SearchContract extends DeskContract {
         UUID id = commit(welcome("ann@corp.example").reference("order:7"));
         UUID other = commit(welcome("ann@mycorp.example"));
         desk(desk -> {
-            desk.deliveries().orElseThrow().merge(Map.of(id, new Delivery("ses", "0100-abc", null, null)));
+            desk.deliveries().merge(Map.of(id, new Delivery("ses", "0100-abc", null, null)));
             return id;
         });
 
@@ -163,27 +157,6 @@ abstract class SearchContract extends DeskContract {
 
         assertThat(outbox.sendDue()).isOne();
         assertThat(console.page("/")).contains("511 emails discarded by application");
-    }
-
-    @Test
-    void a_desk_that_was_written_for_an_earlier_release_answers_the_new_queries() {
-        List<UUID> ids = Stream.generate(() -> commit(welcome(ANN))).limit(4).toList();
-        EmailQuery query = EmailQuery.of(OperatorRepository.Filter.ANY)
-                .enqueuedBefore(status(ids.get(2)).enqueuedAt());
-
-        desk(real -> {
-            OperatorRepository earlier = (OperatorRepository) Proxy.newProxyInstance(
-                    getClass().getClassLoader(),
-                    new Class<?>[] {OperatorRepository.class},
-                    (proxy, method, arguments) -> method.isDefault()
-                            ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                            : method.invoke(real, arguments));
-            assertThat(earlier.count(query, 10)).isEqualTo(2);
-            assertThat(earlier.search(query, new Page.Request(null, 1)).items())
-                    .map(TrackedMail::id)
-                    .containsExactly(ids.get(1));
-            return true;
-        });
     }
 
     @Test

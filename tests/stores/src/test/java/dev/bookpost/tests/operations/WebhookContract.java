@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.outbox.AlertOperatorUseCase;
+import dev.bookpost.application.outbox.TestAlerts;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
@@ -14,6 +14,7 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutboxEvent;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.providers.EventSource;
 import dev.bookpost.tests.providers.SmtpStandIn;
@@ -56,7 +57,7 @@ abstract class WebhookContract extends StoreFixture {
     }
 
     private MailOutboxBuilder through(String url) {
-        return MailOutbox.builderFor(database.store)
+        return TestOutboxes.builderFor(database.store)
                 .url(url)
                 .from("hello@shop.example")
                 .keepContents(Duration.ofDays(7))
@@ -236,7 +237,7 @@ abstract class WebhookContract extends StoreFixture {
         }
 
         List<String> alerts = new ArrayList<>();
-        new AlertOperatorUseCase(database.store, () -> false, alerts::add, InstantSource.system()).checkAtExit();
+        TestAlerts.of(database.store, alerts::add, InstantSource.system()).checkAtExit();
         assertThat(alerts)
                 .anyMatch(alert -> alert.matches(
                         ".*20 emails have bounced \\(5\\.7\\.(23|515) sender authentication failed\\).*"));

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.internal.operations.BulkCursor;
 import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.outbox.EmailFilter;
@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -180,13 +181,13 @@ abstract class BulkRepairContract extends OpenLossContract {
     @Test
     void the_desk_does_not_count_a_replaced_copy_as_requeueable() {
         replacedCopy();
-        OperatorRepository.DeadFilter all =
-                new OperatorRepository.DeadFilter(OperatorRepository.Filter.ANY, null, null, null);
+        OperatorRepository.DeadFilter all = new OperatorRepository.DeadFilter(EmailQuery.ANY, null);
 
-        OperatorRepository.DeadCount count = ((OperatorStore) database.store).manage(desk -> desk.countDead(all));
+        List<OperatorRepository.DeadMail> dead = database.store.manage(desk -> desk.findDead(all, 0, 10));
 
-        assertThat(count)
-                .isEqualTo(new OperatorRepository.DeadCount(1, Map.of(OperatorRepository.Objection.SUPERSEDED, 1)));
+        assertThat(dead)
+                .map(OperatorRepository.DeadMail::objection)
+                .containsExactly(Optional.of(OperatorRepository.Objection.SUPERSEDED));
     }
 
     @Test

@@ -13,9 +13,9 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.storage.Envelope;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
@@ -45,7 +45,7 @@ abstract class CopyContract extends KeepingPrivilegesContract {
     }
 
     UUID bounce(UUID id) {
-        database.store.bounces().add(id, BounceType.SOFT, "5.7.26");
+        database.store.bounces().add(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE);
         return id;
     }
 
@@ -207,8 +207,7 @@ abstract class CopyContract extends KeepingPrivilegesContract {
                 return true;
             }
         };
-        return ResendEmailsUseCase.of(
-                new Operations((OperatorStore) database.store, new Operator("ann", true, true)), preview);
+        return ResendEmailsUseCase.of(new Operations(database.store, new Operator("ann", true, true)), preview);
     }
 
     @Test

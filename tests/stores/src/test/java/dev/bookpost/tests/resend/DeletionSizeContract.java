@@ -13,7 +13,7 @@ import dev.bookpost.application.outbox.internal.resend.LossSelection;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
 import dev.bookpost.outbox.MailOutboxBuilder;
@@ -54,10 +54,10 @@ public abstract class DeletionSizeContract extends StoreFixture {
     }
 
     /** Returns the store, which now notes how many contents each of the operators' transactions adds or deletes. */
-    private OperatorStore watched() {
+    private OutboxStore watched() {
         mostInOneTransaction = 0;
-        return (OperatorStore) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {OperatorStore.class}, (proxy, method, arguments) -> {
+        return (OutboxStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {OutboxStore.class}, (proxy, method, arguments) -> {
                     long before = stored();
                     Object result = method.invoke(database.store, arguments);
                     mostInOneTransaction = Math.max(mostInOneTransaction, Math.abs(stored() - before));
@@ -85,7 +85,7 @@ public abstract class DeletionSizeContract extends StoreFixture {
         enqueueLarge();
         database.giveUpAll();
 
-        new DeadBatches(new OperatorRepository.DeadFilter(OperatorRepository.Filter.ANY, null, null, null), null)
+        new DeadBatches(new OperatorRepository.DeadFilter(EmailQuery.ANY, null))
                 .discard(new Operations(watched(), new Operator("ann", true, true)), false, EMAILS);
 
         assertAllDeletedInPortions();
@@ -96,7 +96,7 @@ public abstract class DeletionSizeContract extends StoreFixture {
         enqueueLarge();
         database.giveUpAll();
         database.passTime(WEEK.multipliedBy(2));
-        OperatorStore store = watched();
+        OutboxStore store = watched();
 
         assertThat(Stream.generate(() -> store.applyRetention(WEEK, 500)).limit(2))
                 .containsExactly(500, 7);
@@ -114,8 +114,7 @@ public abstract class DeletionSizeContract extends StoreFixture {
         }
         outbox.sendDue();
         database.bounceAllSent();
-        LossSelection all =
-                new LossSelection(EmailQuery.of(OperatorRepository.Filter.ANY), null, LossFilter.ANY, Instant.MAX);
+        LossSelection all = new LossSelection(EmailQuery.ANY, null, LossFilter.ANY, Instant.MAX);
 
         LossReport report = ResendEmailsUseCase.of(
                         new Operations(watched(), new Operator("ann", true, true)), (mail, part) -> Optional.empty())

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.ResendResult.Outcome;
@@ -101,7 +102,7 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
     void with_keeping_off_pages_erasure_and_retention_need_no_rights(String privileges) {
         withPrivileges(privileges, Duration.ZERO, () -> {
             UUID id = send(welcome(ANN));
-            database.store.bounces().add(id, BounceType.SOFT, "5.7.26");
+            database.store.bounces().add(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE);
             UUID dead = dead(welcome(BOB), Reason.REFUSED, "no");
 
             assertThat(List.of("/", "/mails?state=UNDELIVERED", "/mails/" + id))
@@ -125,7 +126,7 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
     })
     void a_missing_right_is_named_and_the_loss_stays_open(String tables, String action, String named) {
         UUID id = send(welcome(ANN));
-        database.store.bounces().add(id, BounceType.SOFT, "5.7.26");
+        database.store.bounces().add(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE);
         LossConsole losses = new LossConsole(console);
         String form = ConsoleClient.hiddenFieldsOf(losses.ask("do=" + action + "-all"));
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.internal.resend.KeptRetention;
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.outbox.MailOutboxBuilder;
@@ -215,7 +214,7 @@ abstract class KeptContentsContract extends StoreFixture {
         outbox = builderFor(database.store).build();
         awaitDeletion();
         outbox.close();
-        new KeptRetention((OperatorStore) database.store, KeepPolicy.of(null, WEEK, Set.of("booking")), WEEK).run(true);
+        new KeptRetention(database.store, KeepPolicy.of(null, WEEK, Set.of("booking")), WEEK).run(true);
 
         assertThat(console.page("/mails/" + recent + "/preview")).contains("Hello");
     }
@@ -223,8 +222,7 @@ abstract class KeptContentsContract extends StoreFixture {
     @Test
     void zero_deletes_what_is_kept_in_a_process_that_sends_and_logs_how_much() {
         List.of(secret(ANN), secret(BOB), secret(ANN).sensitive()).forEach(this::send);
-        KeptRetention zero =
-                new KeptRetention((OperatorStore) database.store, KeepPolicy.of(Duration.ZERO, WEEK, Set.of()), WEEK);
+        KeptRetention zero = new KeptRetention(database.store, KeepPolicy.of(Duration.ZERO, WEEK, Set.of()), WEEK);
 
         zero.run(false);
         assertThat(database.dump()).as("after a process that does not send").contains(SECRET);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.internal.resend.KeptRetention;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
@@ -73,7 +73,7 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
         removeMarks();
 
         if (reader.equals("cleanup")) {
-            new KeptRetention((OperatorStore) database.store, KeepPolicy.NOTHING, WEEK).run(true);
+            new KeptRetention(database.store, KeepPolicy.NOTHING, WEEK).run(true);
         } else {
             console.page(reader);
         }
@@ -192,8 +192,8 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
     void many_visitors_share_two_connections_and_the_overviews_figures() throws InterruptedException {
         CountDownLatch mayFinish = new CountDownLatch(1);
         AtomicInteger transactions = new AtomicInteger();
-        OperatorStore held = (OperatorStore) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {OperatorStore.class}, (proxy, method, arguments) -> {
+        OutboxStore held = (OutboxStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {OutboxStore.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("manage")
                             && Thread.currentThread().getName().equals("visitor")) {
                         transactions.incrementAndGet();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.internal.resend.KeptRetention;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.jdbc.Jdbc;
@@ -196,7 +196,7 @@ public abstract class MixedLossesContract extends LargeIncidentContract {
                         "update " + database.historyTable() + " set uncertain = true, log = '[]' where id = '"
                                 + email.id + "'");
             }
-            database.store.bounces().add(email.id, BounceType.SOFT, email.status);
+            database.store.bounces().add(email.id, BounceType.SOFT, email.status, BounceDetails.NONE);
         }
     }
 
@@ -311,7 +311,7 @@ public abstract class MixedLossesContract extends LargeIncidentContract {
         database.passTime(Duration.ofDays(4));
         database.ageKept(Duration.ofDays(4));
         Duration retention = Duration.ofDays(10);
-        new KeptRetention((OperatorStore) database.store, KeepPolicy.NOTHING, retention).run(true);
+        new KeptRetention(database.store, KeepPolicy.NOTHING, retention).run(true);
         database.store.applyRetention(retention, 500);
         for (Email email : model.all(each -> each.fate != Fate.QUEUED)) {
             email.hasContents &= today - email.day < WEEK.toDays();

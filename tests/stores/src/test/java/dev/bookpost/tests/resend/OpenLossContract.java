@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.ResendResult;
 import dev.bookpost.testkit.OutboxContract;
@@ -34,7 +36,7 @@ abstract class OpenLossContract extends ResendAllContract {
 
     UUID bounced(String address, String subject, BounceType type, String status) {
         UUID id = send(welcome(address).subject(subject));
-        database.store.bounces().add(id, type, status);
+        database.store.bounces().add(id, type, status, BounceDetails.NONE);
         return id;
     }
 
@@ -43,7 +45,9 @@ abstract class OpenLossContract extends ResendAllContract {
     }
 
     String overview() {
-        database.store.call(tx -> Optional.ofNullable(tx.report(UUID.randomUUID(), RelayState.REACHABLE, null)));
+        database.store.call(tx ->
+                Optional.ofNullable(tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                        .retryAt()));
         return console.page("/");
     }
 

@@ -3,9 +3,9 @@ package dev.bookpost.tests.resend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.providers.StandIn;
 import dev.bookpost.tests.providers.Webhook;
@@ -33,7 +33,7 @@ class ProviderResendTest extends StoreFixture {
     }
 
     private MailOutboxBuilder sendingThrough(String url) {
-        return MailOutbox.builderFor(database.store)
+        return TestOutboxes.builderFor(database.store)
                 .url(url)
                 .from("hello@shop.example")
                 .keepContents(Duration.ofDays(1));

@@ -6,9 +6,10 @@ import dev.bookpost.application.outbox.internal.operations.BulkCursor;
 import dev.bookpost.application.outbox.internal.resend.LossFilter;
 import dev.bookpost.application.outbox.internal.resend.LossSelection;
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Eventually;
@@ -25,8 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Resend all, under Undelivered, on every database. */
 abstract class ResendAllContract extends CopyContract {
-    static final LossSelection ALL =
-            new LossSelection(EmailQuery.of(OperatorRepository.Filter.ANY), null, LossFilter.ANY, Instant.MAX);
+    static final LossSelection ALL = new LossSelection(EmailQuery.ANY, null, LossFilter.ANY, Instant.MAX);
 
     private String resendAll(String filter) {
         return confirm(console.page("/resend?" + filter));
@@ -50,7 +50,8 @@ abstract class ResendAllContract extends CopyContract {
         deliver();
         bounceWhatWasDelivered();
         send(welcome(BOB));
-        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
+        database.store.call(tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                .retryAt());
         assertThat(console.page("/")).contains("30 emails have bounced");
         assertThat(console.page("/mails?state=UNDELIVERED")).contains("Resend all 30");
         String question = console.page("/resend");
@@ -69,7 +70,9 @@ abstract class ResendAllContract extends CopyContract {
 
     @Test
     void skipped_emails_are_resent_once_their_address_is_unblocked() {
-        database.store.bounces().add(send(welcome(ANN).subject("bounced")), BounceType.HARD, "5.1.1");
+        database.store
+                .bounces()
+                .add(send(welcome(ANN).subject("bounced")), BounceType.HARD, "5.1.1", BounceDetails.NONE);
         send(welcome(ANN).subject("skipped"));
         assertThat(console.page("/resend"))
                 .contains("Nothing to resend", "2 will be skipped: The address is suppressed");
@@ -101,8 +104,8 @@ abstract class ResendAllContract extends CopyContract {
 
     @Test
     void it_takes_no_complaint_and_says_what_it_skipped() {
-        database.store.bounces().add(send(welcome(BOB)), BounceType.COMPLAINT, null);
-        database.store.bounces().add(bounced(welcome(BOB)), BounceType.COMPLAINT, null);
+        database.store.bounces().add(send(welcome(BOB)), BounceType.COMPLAINT, null, BounceDetails.NONE);
+        database.store.bounces().add(bounced(welcome(BOB)), BounceType.COMPLAINT, null, BounceDetails.NONE);
         bounced(welcome(ANN).sensitive());
         bounced(welcome(ANN).subject("receipt"));
 

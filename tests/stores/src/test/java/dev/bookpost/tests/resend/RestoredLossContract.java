@@ -10,7 +10,7 @@ import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.outbox.JdbcMailOutbox;
-import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.bounces.DeliveryReports;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.providers.StandIn;
@@ -171,13 +171,13 @@ abstract class RestoredLossContract extends BulkRepairContract {
         sendAgain(email);
         Jdbc.query(database.pool, "delete from bookpost" + (isPostgres() ? ".email_delivery" : "_delivery"));
         database.store.call(tx -> {
-            tx.deliveries().orElseThrow().merge(Map.of(email.id(), new Delivery("resend", "last-id", null, null)));
+            tx.deliveries().merge(Map.of(email.id(), new Delivery("resend", "last-id", null, null)));
             return true;
         });
         String tag = new TrackingCode(email.id(), email.trackingId()).text().replace('.', '_');
 
         try (StandIn resend = StandIn.of("resend");
-                JdbcMailOutbox receiver = MailOutbox.builderFor(database.store)
+                JdbcMailOutbox receiver = TestOutboxes.builderFor(database.store)
                         .url(resend.url())
                         .from("hello@shop.example")
                         .build()) {

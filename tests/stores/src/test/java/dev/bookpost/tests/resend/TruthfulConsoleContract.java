@@ -7,7 +7,6 @@ import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.http.outbox.internal.visit.Outcome;
 import dev.bookpost.http.outbox.internal.visit.Words;
@@ -198,7 +197,7 @@ abstract class TruthfulConsoleContract extends RestoredLossContract {
     void an_email_that_bounces_while_its_page_is_being_read_shows_the_cause() {
         TrackedMail readBefore = status(send(welcome(ANN)));
         bounce(readBefore.id());
-        EmailStatus email = new Operations((OperatorStore) database.store, new Operator("ann", false, false))
+        EmailStatus email = new Operations(database.store, new Operator("ann", false, false))
                 .details()
                 .withStatus(List.of(readBefore))
                 .getFirst();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.RelayState;
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,8 +53,13 @@ class H2CommitTest {
     private final MailOutbox application =
             MailOutbox.builder(admin).from("hello@shop.example").build();
 
-    private final MysqlOutboxStore first = new MysqlOutboxStore(firstPool, SQLDialect.H2, "bookpost_");
-    private final MysqlOutboxStore second = new MysqlOutboxStore(secondPool, SQLDialect.H2, "bookpost_");
+    private final MysqlOutboxStore first = new MysqlOutboxStore(
+            firstPool, SQLDialect.H2, DSL.using(firstPool, SQLDialect.H2).fetchValue(DSL.currentSchema()), "bookpost_");
+    private final MysqlOutboxStore second = new MysqlOutboxStore(
+            secondPool,
+            SQLDialect.H2,
+            DSL.using(secondPool, SQLDialect.H2).fetchValue(DSL.currentSchema()),
+            "bookpost_");
     private SessionLocal firstSession;
     private UUID email;
 
@@ -75,19 +82,21 @@ class H2CommitTest {
 
     @Test
     void a_process_that_gets_the_lock_sees_that_the_restore_has_been_recorded() {
-        first.call(tx -> Optional.ofNullable(tx.report(UUID.randomUUID(), RelayState.REACHABLE, null)));
+        first.call(tx ->
+                Optional.ofNullable(tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                        .retryAt()));
         OutboxTables.of(admin).imitateDump();
         OutboxTables.of(admin).passTime(Duration.ofHours(1));
         AtomicBoolean hasAskedForLock = new AtomicBoolean();
-        RestoreCheck secondCheck = RestoreCheck.of(second, work -> {
+        RestoreCheck secondCheck = new RestoreCheck(second, work -> {
             hasAskedForLock.set(true);
             takeFirstStepOfCommit();
-            return second.manage(desk -> work.apply(desk.internal().restores()));
+            return second.manage(desk -> work.apply(desk.restores()));
         });
 
         try (LogRecorder recorded = new LogRecorder(RestoreCheck.class.getName())) {
             int setAside = first.manage(desk -> {
-                RestoreRepository restores = desk.internal().restores();
+                RestoreRepository restores = desk.restores();
                 restores.lock();
                 int emails =
                         restores.record(restores.signs().findRestore(Map.of()).orElseThrow());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.tests.http.LogRecorder;
 import java.util.List;
@@ -20,8 +21,8 @@ public abstract class RemovalsContract extends RestoreFixture {
         UUID complained = queue("complained");
         queue("delivered");
         restore();
-        database.store.bounces().add(bounced, BounceType.SOFT, "5.2.2");
-        database.store.bounces().add(complained, BounceType.COMPLAINT, null);
+        database.store.bounces().add(bounced, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
+        database.store.bounces().add(complained, BounceType.COMPLAINT, null, BounceDetails.NONE);
         assertThat(console.page("/mails" + RESTORED)).containsOnlyOnce("Restored from a backup · Bounced: ");
         assertThat(console.page("/mails/" + bounced))
                 .contains("and bounced")
@@ -74,7 +75,7 @@ public abstract class RemovalsContract extends RestoreFixture {
     void erasures_discards_and_dismissals_are_logged_with_ids_and_without_addresses() {
         UUID bounced = queue("bounced");
         outbox.sendDue();
-        database.store.bounces().add(bounced, BounceType.SOFT, "5.2.2");
+        database.store.bounces().add(bounced, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
         UUID dead = dead(welcome(ANN), Reason.REFUSED, "550 No");
         List<UUID> queued = List.of(queue("one"), queue("two"), queue("three"));
 

@@ -16,7 +16,6 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reason;
@@ -24,6 +23,7 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.outbox.internal.restore.RestoreSigns;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.outbox.EmailFilter;
@@ -57,7 +57,9 @@ public abstract class RestoreContract extends RestoreFixture {
 
     /** Leaves what a dump of a running outbox has, some time after it was taken. */
     private void loadDumpAfter(Duration time) {
-        database.store.call(tx -> Optional.ofNullable(tx.report(UUID.randomUUID(), RelayState.REACHABLE, null)));
+        database.store.call(tx ->
+                Optional.ofNullable(tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                        .retryAt()));
         tables.imitateDump();
         tables.passTime(time);
     }
@@ -188,15 +190,16 @@ public abstract class RestoreContract extends RestoreFixture {
     @Test
     void the_renewal_of_an_idle_heartbeat_reads_the_statement_too() {
         UUID dispatcher = UUID.randomUUID();
-        Instant retryAt = database.store.call(tx -> tx.report(dispatcher, RelayState.REACHABLE, null));
+        Instant retryAt =
+                database.store.call(tx -> tx.report(dispatcher, new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                        .retryAt());
         tables.imitateDump();
         tables.markRestored();
 
         assertThat(database.store.renewHeartbeat(dispatcher, retryAt, HOUR))
                 .hasValueSatisfying(
                         reply -> assertThat(reply.isMarkedRestored()).isTrue());
-        RestoreSigns signs = ((OperatorStore) database.store)
-                .manage(desk -> desk.internal().restores().signs());
+        RestoreSigns signs = database.store.manage(desk -> desk.restores().signs());
         assertThat(signs.heartbeats()).singleElement().satisfies(heartbeat -> {
             assertThat(heartbeat.cameThroughDump()).isFalse();
             assertThat(heartbeat.writtenAt()).isBeforeOrEqualTo(signs.now());
@@ -211,6 +214,11 @@ public abstract class RestoreContract extends RestoreFixture {
             @Override
             public <R> R call(Function<OutboxRepository, R> work) {
                 return database.store.call(work);
+            }
+
+            @Override
+            public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
+                return Optional.empty();
             }
 
             @Override
@@ -325,7 +333,7 @@ public abstract class RestoreContract extends RestoreFixture {
     void a_bounce_that_is_read_again_does_not_undo_the_delivery_of_a_resent_one() {
         UUID id = queue("bounced after the backup");
         restore();
-        database.store.bounces().add(id, BounceType.SOFT, "5.2.2");
+        database.store.bounces().add(id, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
 
         resendAllRestored();
         outbox.sendDue();
@@ -405,7 +413,9 @@ public abstract class RestoreContract extends RestoreFixture {
         UUID id = queue("one");
         queue("two");
         restore();
-        database.store.call(tx -> Optional.ofNullable(tx.report(UUID.randomUUID(), RelayState.REACHABLE, null)));
+        database.store.call(tx ->
+                Optional.ofNullable(tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                        .retryAt()));
 
         String overview = console.page("/");
 

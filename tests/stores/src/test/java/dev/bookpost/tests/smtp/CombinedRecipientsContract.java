@@ -7,9 +7,9 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.blame.OutageContract;
 import dev.bookpost.tests.store.StoreFixture;
@@ -50,7 +50,7 @@ public abstract class CombinedRecipientsContract extends StoreFixture {
     }
 
     private MailOutboxBuilder combining(String urlOptions) {
-        return MailOutbox.builderFor(database.store)
+        return TestOutboxes.builderFor(database.store)
                 .url(OutageContract.urlOf(smtp) + urlOptions)
                 .from("hello@shop.example")
                 .combineRecipients(true)

@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
 import dev.bookpost.testkit.OutboxContract;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -77,7 +78,9 @@ abstract class ClaimContract extends OutboxContract {
                 null,
                 mail.bulk());
         try (Connection connection = database.pool.getConnection()) {
-            return database.store.add(connection, new EncodedEmail(message, version, () -> contents, "{}", null));
+            return database.store.add(
+                    connection,
+                    new SiblingEmails(List.of(new EncodedEmail(message, version, () -> contents, "{}", null)), null));
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
@@ -109,7 +112,8 @@ abstract class ClaimContract extends OutboxContract {
         passTime(Duration.ofHours(1));
 
         List<String> kinds = outbox().call(first -> List.of(
-                first.lockLost().orElseThrow().kind(), lockLost().orElseThrow().kind()));
+                first.lockAbandoned().orElseThrow().kind(),
+                lockAbandoned().orElseThrow().kind()));
 
         assertThat(kinds).containsExactly("urgent", "bulk");
     }

@@ -95,7 +95,7 @@ class ClaimCursorTest {
     private List<String> claim() {
         UUID lease = UUID.randomUUID();
         return transactions.call(db -> {
-            OutboxRepository outbox = new JooqOutboxRepository(db, cursor, Set.of());
+            OutboxRepository outbox = new JooqOutboxRepository(db, cursor, Set.of(), null);
             List<Mail> emails = outbox.lockDue(20);
             outbox.save(emails.stream()
                     .map(email -> email.with(RULES.onClaim(email, lease)))
@@ -107,7 +107,7 @@ class ClaimCursorTest {
     private long indexEntriesReadBy(ClaimCursor used) {
         return transactions.call(db -> {
             long before = indexEntriesReadSoFar(db);
-            new JooqOutboxRepository(db, used, Set.of()).lockDue(20);
+            new JooqOutboxRepository(db, used, Set.of(), null).lockDue(20);
             return indexEntriesReadSoFar(db) - before;
         });
     }

@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
@@ -80,7 +81,7 @@ abstract class GuestContract extends StoreFixture {
     void a_borrowed_connection_keeps_its_isolation_level(boolean autoCommit) throws SQLException {
         try (HikariDataSource one = Jdbc.pool(database.url, 1)) {
             one.setAutoCommit(autoCommit);
-            LibraryStore store = StoreUnderTest.mysqlStore(one, JDBCUtils.dialect(database.url));
+            OutboxStore store = StoreUnderTest.mysqlStore(one, JDBCUtils.dialect(database.url));
             MailOutbox.builder(one).build().close();
             store.stats();
             store.isIdle();
@@ -124,7 +125,7 @@ abstract class GuestContract extends StoreFixture {
         try (HikariDataSource pool = impatientPool();
                 Connection application = Jdbc.begin(pool)) {
             database.store.call(tx -> {
-                tx.lockLost();
+                tx.lockAbandoned();
                 tx.save(tx.lockDue(100).stream()
                         .map(mail -> mail.with(OutboxContract.ended(MailState.SENT, null)))
                         .toList());
@@ -152,10 +153,10 @@ abstract class GuestContract extends StoreFixture {
             outbox.enqueue(application, welcome(ANN).dedupKey("reused"));
             outbox.withdraw(application, withdrawn);
             outbox.withdraw(application, UUID.randomUUID());
-            LibraryStore store = StoreUnderTest.mysqlStore(pool, JDBCUtils.dialect(database.url));
+            OutboxStore store = StoreUnderTest.mysqlStore(pool, JDBCUtils.dialect(database.url));
 
             try (MailOutbox other =
-                    MailOutbox.builderFor(store).gateway(gateway).build()) {
+                    TestOutboxes.builderFor(store).gateway(gateway).build()) {
                 assertThat(other.sendDue()).isEqualTo(2);
             }
             assertThat(store.applyRetention(Duration.ofDays(1), 2))
@@ -365,11 +366,11 @@ abstract class GuestContract extends StoreFixture {
             IdleEmails.insert(one, "SENT", 2_000);
             String kind =
                     Jdbc.query(one, "select kind from bookpost_email limit 1").getFirst();
-            OperatorRepository.Filter filter = new OperatorRepository.Filter(kind, null, null, null);
+            EmailQuery query = EmailQuery.ANY.ofKind(kind);
             MysqlOutboxStore store = StoreUnderTest.mysqlStore(one, JDBCUtils.dialect(database.url));
             long before = rowsRead(one);
 
-            int dead = store.manage(desk -> desk.count(Set.of(MailState.DEAD), filter, 10));
+            int dead = store.manage(desk -> desk.count(query.in(Set.of(MailState.DEAD)), 10));
 
             assertThat(dead).isZero();
             assertThat(rowsRead(one) - before).isLessThan(200);

@@ -10,6 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
@@ -373,7 +374,6 @@ abstract class LibraryContract extends SuppressionContract implements RequeueCon
         assertThat(List.of(activity.stats().oldestDueSeconds(), activity.oldestWaitingSeconds()))
                 .allMatch(seconds -> seconds >= 600 && seconds < 1_200);
         assertThat(List.of(activity.waiting(), activity.sent())).containsExactly(1, 1);
-        assertThat(activity.lastDeath()).isNotNull();
         outbox.resume();
         assertThat(outbox.sendDue()).isEqualTo(1);
     }
@@ -381,13 +381,18 @@ abstract class LibraryContract extends SuppressionContract implements RequeueCon
     @Test
     void the_worst_report_is_shown_since_its_state_began() {
         UUID failing = UUID.randomUUID();
-        database.store.call(tx -> tx.report(failing, RelayState.REACHABLE, null));
+        database.store.call(tx -> tx.report(failing, new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                .retryAt());
         Instant reachable = outbox.stats().relay().since();
-        database.store.call(tx -> tx.report(failing, RelayState.UNREACHABLE, "first"));
+        database.store.call(tx -> tx.report(failing, new DispatcherReport(RelayState.UNREACHABLE, "first", 0, 0))
+                .retryAt());
         Instant since = outbox.stats().relay().since();
 
-        Instant retryAt = database.store.call(tx -> tx.report(failing, RelayState.UNREACHABLE, TEXT));
-        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
+        Instant retryAt =
+                database.store.call(tx -> tx.report(failing, new DispatcherReport(RelayState.UNREACHABLE, TEXT, 0, 0))
+                        .retryAt());
+        database.store.call(tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                .retryAt());
 
         assertThat(outbox.stats().relay()).isEqualTo(new Relay(RelayState.UNREACHABLE, since, TEXT));
         assertThat(since).isAfter(reachable);

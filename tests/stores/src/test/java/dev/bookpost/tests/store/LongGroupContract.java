@@ -2,9 +2,9 @@ package dev.bookpost.tests.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.testkit.OutboxContract;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +49,7 @@ abstract class LongGroupContract extends ParkingContract {
             commit(welcome(ANN).group(GROUP).dueAt(NEXT_CENTURY));
         }
         database.addGroup(GROUP, size);
-        LibraryStore store = database.reopen();
+        OutboxStore store = database.reopen();
         park(store);
         IntStream.range(0, 30).forEach(number -> commit(welcome(ANN)));
         database.vacuum();
@@ -58,7 +58,7 @@ abstract class LongGroupContract extends ParkingContract {
     }
 
     /** Returns what the claim has read. */
-    private long sendFive(LibraryStore store) {
+    private long sendFive(OutboxStore store) {
         return store.call(tx -> {
             long before = database.reads(tx);
             List<Mail> claimed = tx.lockDue(5);

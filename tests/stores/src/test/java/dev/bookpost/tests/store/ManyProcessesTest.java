@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.jdbc.MysqlServer;
@@ -129,8 +130,9 @@ class ManyProcessesTest {
 
     private void open(String url) {
         database = new StoreUnderTest(url);
-        outbox =
-                MailOutbox.builderFor(database.store).from("hello@shop.example").build();
+        outbox = TestOutboxes.builderFor(database.store)
+                .from("hello@shop.example")
+                .build();
         Jdbc.query(database.pool, "create table shop_order (id int primary key)");
     }
 

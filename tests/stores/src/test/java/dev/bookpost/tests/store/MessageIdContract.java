@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.bounces.Reports;
 import dev.bookpost.tests.smtp.MockProvider;
@@ -47,7 +47,7 @@ abstract class MessageIdContract extends StoreFixture {
     }
 
     private MailOutboxBuilder overSmtp() {
-        return MailOutbox.builderFor(database.store)
+        return TestOutboxes.builderFor(database.store)
                 .smtp(MailServer.unencrypted("127.0.0.1", server.port()).ehloName("shop.example"));
     }
 

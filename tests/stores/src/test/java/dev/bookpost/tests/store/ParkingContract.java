@@ -2,10 +2,10 @@ package dev.bookpost.tests.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.tests.Eventually;
 import java.sql.Connection;
@@ -26,7 +26,7 @@ abstract class ParkingContract extends StoreFixture {
                 .toList();
     }
 
-    static void park(LibraryStore store) {
+    static void park(OutboxStore store) {
         Eventually.within(Duration.ofMinutes(2), () -> !store.parkLongGroups());
     }
 
@@ -45,7 +45,7 @@ abstract class ParkingContract extends StoreFixture {
     @Test
     void a_parked_group_goes_on_when_its_first_emails_are_removed() throws SQLException {
         List<UUID> ids = commitGroup(20);
-        LibraryStore store = database.reopen();
+        OutboxStore store = database.reopen();
         try (Connection application = begin()) {
             for (UUID id : ids.subList(0, 10)) {
                 outbox.withdraw(application, id);
@@ -63,7 +63,7 @@ abstract class ParkingContract extends StoreFixture {
 
     @Test
     void a_store_is_idle_only_while_a_claim_would_have_nothing_to_do() {
-        LibraryStore store = database.store;
+        OutboxStore store = database.store;
         dead(welcome("gone@mail.example"), Reason.REFUSED, "550 no");
         commit(welcome(ANN).dueAt(Instant.now().plus(Duration.ofDays(1))));
         assertThat(store.isIdle()).as("dead and scheduled").isTrue();
@@ -92,7 +92,7 @@ abstract class ParkingContract extends StoreFixture {
     @Test
     void a_retry_delay_is_not_taken_for_parking() {
         commitGroup(20);
-        LibraryStore store = database.reopen();
+        OutboxStore store = database.reopen();
         park(store);
         MailProgress retry = new MailProgress(MailState.PENDING, null, null, Duration.ofMinutes(5), 1, null, false);
         store.call(tx -> {

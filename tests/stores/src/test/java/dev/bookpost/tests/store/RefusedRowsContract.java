@@ -108,7 +108,7 @@ abstract class RefusedRowsContract extends StoreFixture {
         UUID good = commit(welcome(ANN).expiresAt(tomorrow));
         database.backdate("expires_at", Duration.ofDays(2));
         refuse(BAD, true);
-        database.store.setPaused(true);
+        StoreActions.setPaused(database.store, true);
 
         try (LogRecorder log = new LogRecorder("dev.bookpost.application")) {
             outbox = builder().alerts(message -> {}).open();

@@ -2,6 +2,7 @@ package dev.bookpost.tests.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -46,10 +47,12 @@ abstract class RestContract extends StoreFixture {
     @Test
     void a_renewed_report_lasts_as_long_as_asked_unless_there_is_news() {
         UUID dispatcher = UUID.randomUUID();
-        assertThat(database.store.renewReport(dispatcher, null, HOUR)).isFalse();
-        Instant retryAt = database.store.call(tx -> tx.report(dispatcher, RelayState.REACHABLE, null));
+        assertThat(database.store.renewHeartbeat(dispatcher, null, HOUR)).isEmpty();
+        Instant retryAt =
+                database.store.call(tx -> tx.report(dispatcher, new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                        .retryAt());
 
-        assertThat(database.store.renewReport(dispatcher, retryAt, HOUR)).isTrue();
+        assertThat(database.store.renewHeartbeat(dispatcher, retryAt, HOUR)).isPresent();
         database.ageReport(dispatcher, Duration.ofMinutes(50));
         assertThat(outbox.stats().relay().state()).isEqualTo(RelayState.REACHABLE);
         database.ageReport(dispatcher, Duration.ofMinutes(11));
@@ -57,18 +60,19 @@ abstract class RestContract extends StoreFixture {
 
         outbox.pause();
         outbox.resume();
-        assertThat(database.store.renewReport(dispatcher, retryAt, HOUR)).isFalse();
+        assertThat(database.store.renewHeartbeat(dispatcher, retryAt, HOUR)).isEmpty();
     }
 
     @Test
     void a_quota_from_an_event_is_news() {
         UUID dispatcher = UUID.randomUUID();
         Instant retryAt = database.store.call(tx -> {
-            tx.deliveries().orElseThrow().reportExhaustedQuota("resend", Instant.now());
-            return tx.report(dispatcher, RelayState.REACHABLE, null);
+            tx.deliveries().reportExhaustedQuota("resend", Instant.now());
+            return tx.report(dispatcher, new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                    .retryAt();
         });
 
-        assertThat(database.store.renewReport(dispatcher, retryAt, HOUR)).isFalse();
+        assertThat(database.store.renewHeartbeat(dispatcher, retryAt, HOUR)).isEmpty();
     }
 
     @Test

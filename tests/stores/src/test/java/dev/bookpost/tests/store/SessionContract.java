@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.outbox.JdbcMailOutbox;
@@ -129,19 +130,20 @@ abstract class SessionContract extends StoreFixture {
                 enqueue(own, one.getConnection());
                 assertThat(own.sendDue()).isEqualTo(2);
             }
-            LibraryStore store = StoreUnderTest.mysqlStore(one, JDBCUtils.dialect(database.url));
+            OutboxStore store = StoreUnderTest.mysqlStore(one, JDBCUtils.dialect(database.url));
             ProviderStatus status = new ProviderStatus("smtp", false, RelayState.REACHABLE, true, Instant.EPOCH, null);
             UUID dispatcher = UUID.randomUUID();
             for (int report = 0; report < 2; report++) {
                 store.call(tx -> {
-                    tx.deliveries().orElseThrow().report(dispatcher, List.of(status));
-                    return tx.report(dispatcher, RelayState.REACHABLE, null);
+                    tx.deliveries().report(dispatcher, List.of(status));
+                    return tx.report(dispatcher, new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                            .retryAt();
                 });
             }
-            store.setPaused(false);
+            StoreActions.setPaused(store, false);
             store.alerts().reserve("down", true);
             store.alerts().confirm("down", true);
-            store.liftSuppression(new EmailAddress(ANN));
+            StoreActions.liftSuppression(store, new EmailAddress(ANN));
             store.erase(new EmailAddress(ANN));
             store.mailboxStatus().recordFailure("down");
             store.mailboxStatus().recordSuccess();

@@ -16,10 +16,8 @@ import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.pass.Passes;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.outbox.DeskTransactions;
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.lang.reflect.Field;
@@ -36,11 +34,11 @@ class PagesAndRoutesTest {
     private static final Set<Class<?>> DATABASE_PORTS = Set.of(
             Transactions.class,
             Transaction.class,
-            DeskTransactions.class,
+            OperatorTransactions.class,
             OutboxTransactions.class,
             OutboxStore.class,
-            LibraryStore.class,
-            OperatorStore.class);
+            OutboxStore.class,
+            OutboxStore.class);
 
     private static final ArchRule RULE = noClasses()
             .should()

@@ -6,11 +6,11 @@ import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.EmailFilter;
-import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Eventually;
@@ -21,17 +21,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Both hosts run on a store that they are given. */
+/** The library runs on a store that a test gives it, and the service on a gateway. */
 @Tag("slow")
 class OtherStoreTest extends HostApplication {
 
     private final Set<String> called = ConcurrentHashMap.newKeySet();
     private final FakeGateway gateway = new FakeGateway();
 
-    private LibraryStore recordingCalls(LibraryStore store) {
+    private OutboxStore recordingCalls(OutboxStore store) {
         called.clear();
-        return (LibraryStore) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {LibraryStore.class}, (proxy, method, arguments) -> {
+        return (OutboxStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {OutboxStore.class}, (proxy, method, arguments) -> {
                     called.add(method.getName());
                     return method.invoke(store, arguments);
                 });
@@ -39,7 +39,7 @@ class OtherStoreTest extends HostApplication {
 
     @Test
     void the_library_needs_nothing_but_the_store() {
-        outbox = MailOutbox.builderFor(recordingCalls(new JooqOutboxStore(pool, "bookpost")))
+        outbox = TestOutboxes.builderFor(recordingCalls(new JooqOutboxStore(pool, "bookpost")))
                 .gateway(gateway)
                 .from("hello@shop.example")
                 .open();
@@ -52,8 +52,8 @@ class OtherStoreTest extends HostApplication {
     }
 
     @Test
-    void the_calls_behind_the_released_actuator_operations_need_no_desk() {
-        outbox = MailOutbox.builderFor(recordingCalls(new JooqOutboxStore(pool, "bookpost")))
+    void the_library_operates_through_the_store() {
+        outbox = TestOutboxes.builderFor(recordingCalls(new JooqOutboxStore(pool, "bookpost")))
                 .gateway(gateway)
                 .from("hello@shop.example")
                 .build();
@@ -69,15 +69,15 @@ class OtherStoreTest extends HostApplication {
     }
 
     @Test
-    void the_service_claims_from_the_store() {
+    void the_service_sends_through_the_gateway() {
         Settings settings = new Settings();
         settings.dbUrl = DATABASE_URL;
-        settings.outboxSchema = "unused";
+        settings.outboxSchema = "bookpost";
         settings.roles = Set.of(Settings.ProcessRole.DISPATCHER);
         settings.mailFrom = new EmailAddress("hello@shop.example");
         UUID id = commit(welcome(ANN));
 
-        Bookpost service = new Bookpost(settings, null, gateway, new JooqOutboxStore(pool, "bookpost"));
+        Bookpost service = new Bookpost(settings, null, gateway);
         try (service) {
             Eventually.until(() -> state(id) == MailState.SENT);
         }

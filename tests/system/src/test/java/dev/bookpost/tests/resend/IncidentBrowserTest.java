@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.outbox.JdkConsoleHandler;
 import dev.bookpost.outbox.OutboxConsole;
@@ -123,9 +125,10 @@ class IncidentBrowserTest extends StoreFixture {
         Texts texts = new Texts(Locale.of(language));
         UUID code = commit(welcome(ANN).sensitive());
         outbox.sendDue();
-        database.store.bounces().add(code, BounceType.SOFT, "5.2.2");
+        database.store.bounces().add(code, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
         UUID dead = dead(welcome(ANN), Reason.REFUSED, "550 5.7.1 Not allowed");
-        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
+        database.store.call(tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
+                .retryAt());
         Chromium browser = new Chromium(390, false).openUrl(home + "?language=" + language);
         browser.save("incident-overview-" + language);
 

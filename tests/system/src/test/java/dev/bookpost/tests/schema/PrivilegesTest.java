@@ -9,7 +9,7 @@ import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.persistence.outbox.internal.PostgresWriteCheck;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.http.LogRecorder;
@@ -122,7 +122,7 @@ class PrivilegesTest {
                     .build()) {
                 assertThatThrownBy(outbox::start).hasMessageContaining("DELETE on email_outbox");
             }
-            assertThatThrownBy(new JooqOutboxStore(limited, "bookpost")::requireWritable)
+            assertThatThrownBy(() -> PostgresWriteCheck.run(limited, "bookpost"))
                     .hasMessageContaining("DELETE on email_outbox");
         }
     }

@@ -86,12 +86,7 @@ public final class ProviderWiring {
         this.store = store;
         this.tracing = tracing;
         primaryServer = choice.source() == null ? choice.server() : null;
-        captures = choice.captureMode() == CaptureMode.OFF
-                ? null
-                : store.captures()
-                        .orElseThrow(
-                                () -> new IllegalStateException(
-                                        "This store cannot capture emails. Implement OutboxStore.captures(), or use neither capture://default nor an allow-list."));
+        captures = choice.captureMode() == CaptureMode.OFF ? null : store.captures();
         switch (choice.captureMode()) {
             case ALL ->
                 log.warn(
@@ -141,9 +136,8 @@ public final class ProviderWiring {
                 : null;
         if (roles.contains(DispatcherRole.PUBLISHER)) {
             Duration checkAfter = options.rules().checkPublicationAfter();
-            byRole.put(
-                    DispatcherRole.PUBLISHER,
-                    Providers.unnamed(running.add(new KafkaMailPublisher(opened, checkAfter))));
+            KafkaMailPublisher publisher = running.add(new KafkaMailPublisher(opened, checkAfter));
+            byRole.put(DispatcherRole.PUBLISHER, Providers.unnamed(publisher).claimingFrom(publisher));
         }
         if (roles.contains(DispatcherRole.DISPATCHER) || roles.contains(DispatcherRole.CONSUMER)) {
             Providers senders = openSenders(running);
@@ -151,9 +145,11 @@ public final class ProviderWiring {
                 byRole.put(DispatcherRole.DISPATCHER, senders);
             }
             if (roles.contains(DispatcherRole.CONSUMER)) {
+                KafkaMailConsumer consumer = running.add(
+                        new KafkaMailConsumer(opened, senders.primary().gateway()));
                 byRole.put(
                         DispatcherRole.CONSUMER,
-                        senders.wrapPrimary(next -> running.add(new KafkaMailConsumer(opened, next))));
+                        senders.wrapPrimary(next -> consumer).claimingFrom(consumer));
             }
         }
         UnaryOperator<MailGateway> allowList = allowList();

@@ -128,7 +128,7 @@ public record BulkForm(Visit visit, BulkAction action, boolean isPicked) {
         fields.put("do", List.of(doValue()));
         fields.put("id", pickedIds().stream().map(UUID::toString).toList());
         Search.FIELDS.forEach(field -> fields.put(field, visit.parameters().all(field)));
-        fields.put("recipient", requireNonNullElse(selected.filter().recipients(), List.of()));
+        fields.put("recipient", requireNonNullElse(selected.recipients(), List.of()));
         if (subject() != null) { // new emails must not move the range before the visitor confirms
             fields.put("window", List.of(String.valueOf(selected.upToSeq())));
         }

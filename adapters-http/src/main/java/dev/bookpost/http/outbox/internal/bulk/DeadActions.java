@@ -11,7 +11,6 @@ import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
-import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
 import dev.bookpost.http.outbox.internal.visit.Search;
 import dev.bookpost.http.outbox.internal.visit.Visit;
@@ -132,7 +131,9 @@ record DeadActions(BulkForm form) {
 
     /** They are resent only if the operator has ticked them, or has chosen their reason. */
     private boolean leavesOutRestored() {
-        return form.action().sends() && !form.isPicked() && Search.restored(form.visit()) != RestoreFilter.SET_ASIDE;
+        return form.action().sends()
+                && !form.isPicked()
+                && Search.restored(form.visit()) != EmailQuery.Restored.SET_ASIDE;
     }
 
     private boolean unblocks(BulkResult result) {
@@ -183,12 +184,10 @@ record DeadActions(BulkForm form) {
 
     private DeadBatches select(EmailQuery query, @Nullable Instant deadBefore, LeftOut leftOut) {
         return new DeadBatches(
-                new OperatorRepository.DeadFilter(query.filter(), query.ids(), query.reason(), deadBefore),
-                leavesOutRestored() ? RestoreFilter.OTHERS : Search.restored(form.visit()),
-                query.before(),
+                new OperatorRepository.DeadFilter(
+                        leavesOutRestored() ? query.withRestored(EmailQuery.Restored.OTHERS) : query, deadBefore),
                 form.isPicked(),
                 form.subject(),
-                query.upToSeq(),
                 leftOut);
     }
 }

@@ -4,7 +4,6 @@ import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.resend.EmailOutline;
@@ -205,9 +204,7 @@ public final class SelectionSummary {
                         .visit()
                         .operations()
                         .emails()
-                        .search(
-                                EmailQuery.of(OperatorRepository.Filter.ANY).among(ids),
-                                new Page.Request(null, ids.size()))
+                        .search(EmailQuery.ANY.among(ids), new Page.Request(null, ids.size()))
                         .items()
                         .stream()
                         .sorted(Comparator.comparingInt(email -> ids.indexOf(email.id())))

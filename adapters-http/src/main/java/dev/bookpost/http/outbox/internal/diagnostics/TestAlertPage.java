@@ -1,7 +1,7 @@
 package dev.bookpost.http.outbox.internal.diagnostics;
 
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
-import dev.bookpost.application.outbox.internal.operations.ActionLog;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
 import dev.bookpost.http.outbox.internal.visit.Visit;
 
@@ -12,7 +12,7 @@ public record TestAlertPage(Visit visit, AlertChannelCheck.Result result) {
         return visit.host()
                 .alerts()
                 .map(alerts -> {
-                    visit.operations().log().add(ActionLog.OtherChange.ALERT_TESTED);
+                    visit.operations().log().add(LoggedAction.ALERT_TESTED);
                     return visit.page(
                             "testalert",
                             visit.text("alert.tested"),

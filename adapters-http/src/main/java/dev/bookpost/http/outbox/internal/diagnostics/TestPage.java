@@ -2,8 +2,8 @@ package dev.bookpost.http.outbox.internal.diagnostics;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.outbox.internal.operations.ActionLog;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.http.outbox.internal.visit.ConsoleError;
 import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
@@ -34,7 +34,7 @@ public record TestPage(Visit visit, Map<String, String> fields, List<ProviderChe
                     EmailAddress.parseAnyHost(visit.parameters().first(field))
                             .orElseThrow(() -> ConsoleError.invalid("console.address.invalid", field)));
         }
-        visit.operations().log().add(ActionLog.OtherChange.TESTED);
+        visit.operations().log().add(LoggedAction.TESTED);
         return show(visit, visit.host().sendTest(addresses));
     }
 

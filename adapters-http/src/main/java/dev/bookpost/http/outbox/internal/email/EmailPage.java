@@ -8,6 +8,7 @@ import dev.bookpost.application.outbox.internal.resend.CopyRequest;
 import dev.bookpost.application.outbox.internal.resend.ResendInfo;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.LogEntry;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
@@ -43,7 +44,7 @@ public record EmailPage(
         EmailStatus email,
         @Nullable String name,
         @Nullable String subject,
-        OperatorRepository.@Nullable Change latestAct,
+        @Nullable LogEntry latestAct,
         boolean hidesContents,
         ResendInfo resend,
         @Nullable MessageFacts message,
@@ -75,11 +76,7 @@ public record EmailPage(
                                 .or(() -> contents.filter(MessageContent::isPayloadOf)
                                         .flatMap(preview::subjectOf))
                                 .orElse(null),
-                        operations
-                                .log()
-                                .latestAct(id)
-                                .map(OperatorRepository.Change::of)
-                                .orElse(null),
+                        operations.log().latestAbout(id).orElse(null),
                         hidesContents,
                         resend,
                         contents.filter(whole -> whole.contents().length() <= MAX_LISTED_BYTES)

@@ -78,7 +78,7 @@ public final class EmailExport implements Iterator<byte[]> {
     private static List<EmailQuery> inOtherTab(Visit visit, EmailQuery search) {
         EmailQuery query =
                 visit.operations().emails().upToNow(SubjectSearch.narrow(visit, Search.inTab(visit, search)));
-        if (visit.operations().emails().count(query, Search.restored(visit), MAX_ROWS + 1) > MAX_ROWS) {
+        if (visit.operations().emails().count(query, MAX_ROWS + 1) > MAX_ROWS) {
             throw ConsoleError.invalid("console.export.large");
         }
         return List.of(query);
@@ -99,9 +99,8 @@ public final class EmailExport implements Iterator<byte[]> {
     @Override
     public byte[] next() {
         try {
-            Page<TrackedMail> batch = visit.operations()
-                    .emails()
-                    .search(parts.getFirst(), Search.restored(visit), new Page.Request(cursor, BATCH));
+            Page<TrackedMail> batch =
+                    visit.operations().emails().search(parts.getFirst(), new Page.Request(cursor, BATCH));
             Map<UUID, String> subjects = visit.subjectsOf(batch.items());
             cursor = batch.next();
             if (cursor == null) {

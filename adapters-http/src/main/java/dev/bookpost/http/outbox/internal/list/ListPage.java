@@ -9,7 +9,6 @@ import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
 import dev.bookpost.http.outbox.internal.bulk.BulkAction;
 import dev.bookpost.http.outbox.internal.bulk.BulkForm;
@@ -67,7 +66,7 @@ public record ListPage(
         EmailQuery whole = Search.query(visit, text);
         EmailQuery query = SearchWindow.narrow(visit, text, whole);
         TabResults results = TabResults.find(visit, tab, whole, query);
-        Page<TrackedMail> found = operations.emails().search(results.query(), Search.restored(visit), given.page(ROWS));
+        Page<TrackedMail> found = operations.emails().search(results.query(), given.page(ROWS));
         return visit.page(
                 "list",
                 visit.text("console.mails"),
@@ -106,7 +105,7 @@ public record ListPage(
     /** Describes the filters that a link has set, because the form has no fields for them. */
     public List<String> linkedFilters() {
         List<String> filters = new ArrayList<>();
-        if (Search.restored(visit) == RestoreFilter.SET_ASIDE) {
+        if (Search.restored(visit) == EmailQuery.Restored.SET_ASIDE) {
             filters.add(visit.text("reason." + Search.RESTORED));
         } else if (searched.reason() != null) {
             List<TrackedMail> dead = rows.stream().map(EmailStatus::mail).toList();

@@ -3,7 +3,6 @@ package dev.bookpost.http.outbox.internal.list;
 import dev.bookpost.application.outbox.internal.operations.Tab;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.http.outbox.internal.visit.LossSearch;
 import dev.bookpost.http.outbox.internal.visit.Search;
 import dev.bookpost.http.outbox.internal.visit.SearchText;
@@ -31,27 +30,28 @@ final class SearchWindow {
     }
 
     private static boolean needsWindow(Visit visit, SearchText text, EmailQuery query) {
-        Filter filter = query.filter();
+
         if (query.ids() != null) {
             return false;
         }
         if (text.isDomain() || (Search.tab(visit.parameters()) == Tab.EXPIRED && !isByLoss(visit))) {
             return true;
         }
-        if (filter.recipients() == null && filter.reference() == null) {
-            return filter.since() != null || query.before() != null || scansLongQueue(visit, query);
+        if (query.recipients() == null && query.reference() == null) {
+            return query.since() != null || query.before() != null || scansLongQueue(visit, query);
         }
-        return isMany(visit, EmailQuery.of(new Filter(null, filter.recipients(), filter.reference(), null)));
+        return isMany(visit, EmailQuery.ANY.to(query.recipients()).withReference(query.reference()));
     }
 
     /** Not every database has an index on the reason or the kind of an unfinished email. */
     private static boolean scansLongQueue(Visit visit, EmailQuery query) {
-        EmailQuery all = EmailQuery.of(Filter.ANY);
+
         if (query.reason() != null) {
-            return isMany(visit, all.in(Tab.DEAD.states()));
+            return isMany(visit, EmailQuery.ANY.in(Tab.DEAD.states()));
         }
-        return query.filter().kind() != null
-                && (isMany(visit, all.in(Tab.DEAD.states())) || isMany(visit, all.in(Tab.WAITING.states())));
+        return query.kind() != null
+                && (isMany(visit, EmailQuery.ANY.in(Tab.DEAD.states()))
+                        || isMany(visit, EmailQuery.ANY.in(Tab.WAITING.states())));
     }
 
     private static boolean isMany(Visit visit, EmailQuery query) {

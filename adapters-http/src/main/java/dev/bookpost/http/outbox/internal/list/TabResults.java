@@ -80,9 +80,7 @@ public record TabResults(
     }
 
     private static LossQueries.Count count(Visit visit, EmailQuery query) {
-        return new LossQueries.Count(
-                visit.operations().emails().count(query, Search.restored(visit), OperatorRepository.MOST_COUNTED),
-                true);
+        return new LossQueries.Count(visit.operations().emails().count(query, OperatorRepository.MOST_COUNTED), true);
     }
 
     /** Returns a tab's count, such as "12" or "100+", or an empty string if nothing is known. */

@@ -1,6 +1,7 @@
 package dev.bookpost.http.outbox.internal.overview;
 
 import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Relay;
@@ -41,8 +42,8 @@ record FlowPanel(Visit visit, Overviews.Figures figures, MailFlow flow) implemen
     /** Emails that waited through a pause look overdue, although the dispatchers have had no time to take them. */
     private static boolean wasJustResumed(Operations operations) {
         Instant since = operations.now().minus(Duration.ofMinutes(1));
-        return operations.log().changes().stream()
-                .anyMatch(change -> change.kind().equals(OperatorRepository.Act.Kind.RESUMED.name())
+        return operations.log().latest().stream()
+                .anyMatch(change -> change.kind().equals(LoggedAction.RESUMED.name())
                         && change.at().isAfter(since));
     }
 

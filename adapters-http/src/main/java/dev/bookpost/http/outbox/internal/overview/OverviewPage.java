@@ -1,6 +1,7 @@
 package dev.bookpost.http.outbox.internal.overview;
 
 import dev.bookpost.application.outbox.internal.console.OwnProcess;
+import dev.bookpost.domain.outbox.LogEntry;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Stats;
@@ -17,13 +18,12 @@ import java.util.Optional;
  *
  * @param acts none when the page only refreshes itself
  */
-public record OverviewPage(
-        Visit visit, Overviews.Figures figures, StatePanel panel, List<OperatorRepository.Change> acts) {
+public record OverviewPage(Visit visit, Overviews.Figures figures, StatePanel panel, List<LogEntry> acts) {
 
     public static ConsoleResponse show(Visit visit, Overviews overviews) {
         Overviews.Figures figures = overviews.of(visit);
-        List<OperatorRepository.Change> acts =
-                visit.isRefresh() ? List.of() : visit.operations().log().changes();
+        List<LogEntry> acts =
+                visit.isRefresh() ? List.of() : visit.operations().log().latest();
         return visit.livePage(
                 "overview",
                 visit.text("nav.console"),

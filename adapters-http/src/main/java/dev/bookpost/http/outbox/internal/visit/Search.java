@@ -6,11 +6,9 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.application.outbox.internal.operations.Tab;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
-import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -65,14 +63,15 @@ public record Search(Map<String, String> fields) {
     /** Returns the query for all tabs. */
     public static EmailQuery query(Visit visit, SearchText text) {
         Parameters given = visit.parameters();
-        Filter filter = new Filter(
-                given.parse("kind", "fault.unreadable", Function.identity()),
-                text.recipients(),
-                text.reference() == null
-                        ? given.parse("reference", "fault.unreadable", References::toId)
-                        : text.reference(),
-                time(visit, "since"));
-        return EmailQuery.of(filter)
+        return EmailQuery.ANY
+                .ofKind(given.parse("kind", "fault.unreadable", Function.identity()))
+                .to(text.recipients())
+                .withReference(
+                        text.reference() == null
+                                ? given.parse("reference", "fault.unreadable", References::toId)
+                                : text.reference())
+                .enqueuedSince(time(visit, "since"))
+                .withRestored(restored(visit))
                 .among(text.ids())
                 .enqueuedBefore(time(visit, "until"))
                 .withReason(given.parse(
@@ -81,13 +80,13 @@ public record Search(Map<String, String> fields) {
                         name -> name.equals(RESTORED) ? DetectedRestore.REASON : Reason.valueOf(name)));
     }
 
-    /** Completes the {@link #query}. A restore's emails have the stored reason of a crashed sender's, but are listed apart. */
-    public static RestoreFilter restored(Visit visit) {
+    /** A restore's emails have the stored reason of a crashed sender's, but are listed apart. */
+    public static EmailQuery.Restored restored(Visit visit) {
         String reason = visit.parameters().first("reason");
         if (reason.equals(RESTORED)) {
-            return RestoreFilter.SET_ASIDE;
+            return EmailQuery.Restored.SET_ASIDE;
         }
-        return reason.equals(DetectedRestore.REASON.name()) ? RestoreFilter.OTHERS : RestoreFilter.ANY;
+        return reason.equals(DetectedRestore.REASON.name()) ? EmailQuery.Restored.OTHERS : EmailQuery.Restored.ANY;
     }
 
     /** Limits a query to the chosen tab, which is not Undelivered. */
@@ -103,7 +102,7 @@ public record Search(Map<String, String> fields) {
         boolean hasOlder = after > 0
                 && !visit.operations()
                         .emails()
-                        .search(EmailQuery.of(Filter.ANY).between(0, after), new Page.Request(null, 1))
+                        .search(EmailQuery.ANY.between(0, after), new Page.Request(null, 1))
                         .items()
                         .isEmpty();
         return query.between(hasOlder ? after : EmailQuery.BEFORE_OLDEST, newest);

@@ -2,7 +2,6 @@ package dev.bookpost.http.outbox.internal.visit;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import java.util.List;
@@ -70,10 +69,7 @@ public record SearchText(
     }
 
     private boolean findsAny(Visit visit) {
-        return visit.operations()
-                        .emails()
-                        .count(EmailQuery.of(new OperatorRepository.Filter(null, recipients, reference, null)), 1)
-                > 0;
+        return visit.operations().emails().count(EmailQuery.ANY.to(recipients).withReference(reference), 1) > 0;
     }
 
     public boolean isDomain() {

@@ -7,7 +7,6 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Suppression;
@@ -95,7 +94,7 @@ public abstract class SqlSuppressions implements SuppressionRepository {
         return columns.recipient().eq(recipient).and(columns.onlyRefused().isTrue());
     }
 
-    /** Implements {@link OperatorRepository#liftSuppression}. */
+    @Override
     public boolean liftOne(String address) {
         return db.deleteFrom(table).where(columns.recipient().eq(address)).execute() > 0;
     }
@@ -115,7 +114,7 @@ public abstract class SqlSuppressions implements SuppressionRepository {
                 .fetch(columns.recipient());
     }
 
-    /** Implements {@link OperatorRepository#suppressions}. */
+    @Override
     public Page<Suppression> list(Page.Request page) {
         List<Suppression> rows = db.select(
                         columns.recipient(), columns.reply(), columns.suppressedAt(), columns.emailId())
@@ -127,7 +126,7 @@ public abstract class SqlSuppressions implements SuppressionRepository {
         return Page.of(rows, page, Suppression::address);
     }
 
-    /** Implements {@link OperatorRepository#searchSuppressed}. */
+    @Override
     public Page<SuppressedAddress> search(String text, Page.Request page) {
         Condition matches =
                 text.isEmpty() ? DSL.noCondition() : columns.recipient().contains(text);

@@ -3,10 +3,9 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.ACT;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
-import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.Act;
+import dev.bookpost.domain.outbox.LogEntry;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
-import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.records.ActRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,12 +20,13 @@ import org.jspecify.annotations.NullMarked;
 record Acts(DSLContext db) {
 
     /** An action on many emails is added in batches, with the same id. */
-    void add(UUID id, String operator, Act.Kind kind, int emails) {
+    void add(UUID id, String operator, LoggedAction action, int emails) {
         db.insertInto(ACT)
                 .set(ACT.ID, id)
                 .set(ACT.ACTED_AT, Sql.NOW)
                 .set(ACT.OPERATOR, Sql.text(operator, ACT.OPERATOR))
-                .set(ACT.KIND, kind.name())
+                .set(ACT.KIND, action.category().name())
+                .set(ACT.EXACT_KIND, StoreConventions.exactKind(action))
                 .set(ACT.MAILS, emails)
                 .onDuplicateKeyUpdate()
                 .set(ACT.MAILS, ACT.MAILS.plus(emails))
@@ -41,37 +41,19 @@ record Acts(DSLContext db) {
                 .orElse(0);
     }
 
-    List<Act> latest(int limit) {
-        return db.selectFrom(ACT)
-                .where(ACT.EXACT_KIND.isNull())
-                .orderBy(ACT.ACTED_AT.desc())
-                .limit(limit)
-                .fetch(Acts::toAct);
-    }
-
-    void addChange(String operator, String kind) {
-        UUID id = UUID.randomUUID();
-        add(id, operator, StoreConventions.OTHER_ACT, 0);
-        setExactKind(id, kind);
-    }
-
-    /** Gives an entry a kind that earlier releases do not know. They show the one that it was added with. */
-    void setExactKind(UUID id, String kind) {
-        db.update(ACT).set(ACT.EXACT_KIND, kind).where(ACT.ID.eq(id)).execute();
-    }
-
-    List<OperatorRepository.Change> latestChanges(int limit) {
+    List<LogEntry> latest(int limit) {
         return db.select(ACT.ACTED_AT, ACT.OPERATOR, DSL.coalesce(ACT.EXACT_KIND, ACT.KIND), ACT.MAILS)
                 .from(ACT)
                 .orderBy(ACT.ACTED_AT.desc())
                 .limit(limit)
-                .fetch(Records.mapping(OperatorRepository.Change::new));
+                .fetch(Records.mapping(LogEntry::new));
     }
 
-    Optional<Act> latestAbout(UUID email) {
-        return db.selectFrom(ACT)
+    Optional<LogEntry> latestAbout(UUID email) {
+        return db.select(ACT.ACTED_AT, ACT.OPERATOR, ACT.KIND, ACT.MAILS)
+                .from(ACT)
                 .where(ACT.ID.eq(DSL.select(EMAIL.ACT).from(EMAIL).where(EMAIL.ID.eq(email))))
-                .fetchOptional(Acts::toAct);
+                .fetchOptional(Records.mapping(LogEntry::new));
     }
 
     /** A host's login name can be the address in any case. */
@@ -83,9 +65,5 @@ record Acts(DSLContext db) {
                     .where(ACT.ID.eq(id))
                     .execute();
         }
-    }
-
-    private static Act toAct(ActRecord row) {
-        return new Act(row.getActedAt(), row.getOperator(), Act.Kind.valueOf(row.getKind()), row.getMails());
     }
 }

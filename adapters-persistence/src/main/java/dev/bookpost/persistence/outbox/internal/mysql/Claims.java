@@ -118,7 +118,7 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
         return mails;
     }
 
-    Optional<Mail> lockLost() {
+    Optional<Mail> lockAbandoned() {
         Condition isLost = Lane.SENDING.hasEmail().and(Lane.IS_DUE);
         for (Record candidate : candidates(Lane.index(db), isLost)
                 .orderBy(EMAIL.BULK, EMAIL.SEQ)

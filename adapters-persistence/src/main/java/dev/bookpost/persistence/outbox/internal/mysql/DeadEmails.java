@@ -3,7 +3,6 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
 
-import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
@@ -28,13 +27,12 @@ import org.jspecify.annotations.NullMarked;
 record DeadEmails(DSLContext db) {
 
     List<DeadMail> find(OperatorRepository.DeadFilter filter, long afterSeq, int limit) {
-        EmailSearch search = new EmailSearch(
-                db, EmailQuery.of(filter.mails()).in(Set.of(MailState.DEAD)).withReason(filter.reason()));
+        Collection<UUID> chosen = filter.query().ids(); // read in batches, because there may be very many
+        EmailSearch search = new EmailSearch(db, filter.query().among(null).in(Set.of(MailState.DEAD)));
         Condition also = DSL.and(
                 EMAIL.SEQ.gt(afterSeq),
                 filter.deadBefore() == null ? DSL.noCondition() : EMAIL.NEXT_ATTEMPT_AT.lt(filter.deadBefore()));
-        List<UUID> ids =
-                filter.ids() == null ? search.first(also, SortOrder.ASC, limit) : List.copyOf(Set.copyOf(filter.ids()));
+        List<UUID> ids = chosen == null ? search.first(also, SortOrder.ASC, limit) : List.copyOf(Set.copyOf(chosen));
         List<RequeueRule.Facts> found = Sql.batches(ids).stream()
                 .flatMap(batch ->
                         factsOf(EMAIL.ID.in(batch).and(search.matches()).and(also)).stream())

@@ -58,32 +58,29 @@ record EmailSearch(DSLContext db, EmailQuery query) {
                 .toList();
     }
 
-    int count(Condition also, int limit) {
+    int count(int limit) {
         String index = requireNonNullElse(indexOfFilter(), isCountedByKind() ? "by_kind" : "by_lane");
         return db.fetchCount(DSL.select(EMAIL.SEQ)
                 .from(Sql.forceIndex(db, EMAIL, index))
-                .where(matches(), also)
+                .where(matches())
                 .limit(limit));
     }
 
     /** A kind's index includes its history, so it counts a queue only if the queue is long and the kind is rare. */
     private boolean isCountedByKind() {
-        OperatorRepository.Filter filter = query.filter();
-        if (filter.kind() == null || !isQueue()) {
-            return filter.kind() != null;
+
+        if (query.kind() == null || !isQueue()) {
+            return query.kind() != null;
         }
-        return !isFew(query.states(), OperatorRepository.Filter.ANY)
-                && isFew(null, new OperatorRepository.Filter(filter.kind(), null, null, null));
+        return !isFew(EmailQuery.ANY.in(query.states())) && isFew(EmailQuery.ANY.ofKind(query.kind()));
     }
 
     private boolean isQueue() {
         return query.states() != null && query.states().stream().noneMatch(EmailWrites::isFinal);
     }
 
-    private boolean isFew(@Nullable Set<MailState> inStates, OperatorRepository.Filter matching) {
-        return new EmailSearch(db, EmailQuery.of(matching).in(inStates))
-                        .count(DSL.noCondition(), OperatorRepository.MOST_COUNTED)
-                < OperatorRepository.MOST_COUNTED;
+    private boolean isFew(EmailQuery matching) {
+        return new EmailSearch(db, matching).count(OperatorRepository.MOST_COUNTED) < OperatorRepository.MOST_COUNTED;
     }
 
     /** A short queue is sorted, because the whole history may be newer. A long one is found among the newest emails. */
@@ -94,13 +91,13 @@ record EmailSearch(DSLContext db, EmailQuery query) {
         }
 
         boolean isDead = Set.of(MailState.DEAD).equals(query.states());
-        if (isQueue() && (!isDead || hasDiscards()) && isFew(query.states(), OperatorRepository.Filter.ANY)) {
+        if (isQueue() && (!isDead || hasDiscards()) && isFew(EmailQuery.ANY.in(query.states()))) {
             return "by_lane";
         }
         if (isDead) {
             return "by_reason";
         }
-        return query.filter().kind() == null ? "by_seq" : "by_kind";
+        return query.kind() == null ? "by_seq" : "by_kind";
     }
 
     /** Whether the index of reasons may have discarded emails among the dead ones. */
@@ -109,35 +106,36 @@ record EmailSearch(DSLContext db, EmailQuery query) {
     }
 
     private @Nullable String indexOfFilter() {
-        OperatorRepository.Filter filter = query.filter();
+
         if (query.ids() != null) {
             return "primary";
         }
         if (query.afterSeq() != 0) {
             return "by_seq";
         }
-        if (filter.reference() != null) {
+        if (query.reference() != null) {
             return "by_reference";
         }
-        return filter.recipients() == null || filter.recipients().stream().anyMatch(RecipientPatterns::isDomain)
+        return query.recipients() == null || query.recipients().stream().anyMatch(RecipientPatterns::isDomain)
                 ? null
                 : "by_recipient";
     }
 
     Condition matches() {
         Set<MailState> states = query.states();
-        OperatorRepository.Filter filter = query.filter();
+
         List<Condition> all = new ArrayList<>();
         all.add(StoreConventions.otherConditions(query, EMAIL.ID, EMAIL.SEQ, EMAIL.ENQUEUED_AT, EMAIL.REASON));
+        all.add(MysqlRestoreRepository.matches(query.restored()));
         if (states != null) {
             all.add(Lane.hasAny(states));
             all.add(EMAIL.STATE.in(states.stream().map(MailState::name).toList()));
         }
-        Optional.ofNullable(filter.kind()).map(EMAIL.KIND::eq).ifPresent(all::add);
-        Optional.ofNullable(filter.reference()).map(EMAIL.REFERENCE::eq).ifPresent(all::add);
-        Optional.ofNullable(filter.since()).map(EMAIL.ENQUEUED_AT::ge).ifPresent(all::add);
-        if (filter.recipients() != null) {
-            all.add(filter.recipients().stream()
+        Optional.ofNullable(query.kind()).map(EMAIL.KIND::eq).ifPresent(all::add);
+        Optional.ofNullable(query.reference()).map(EMAIL.REFERENCE::eq).ifPresent(all::add);
+        Optional.ofNullable(query.since()).map(EMAIL.ENQUEUED_AT::ge).ifPresent(all::add);
+        if (query.recipients() != null) {
+            all.add(query.recipients().stream()
                     .map(EmailSearch::isRecipient)
                     .reduce(DSL.falseCondition(), Condition::or));
         }

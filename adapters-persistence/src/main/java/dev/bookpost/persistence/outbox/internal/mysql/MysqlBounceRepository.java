@@ -49,11 +49,6 @@ record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepo
     }
 
     @Override
-    public boolean add(UUID emailId, BounceType type, @Nullable String status) {
-        return add(emailId, type, status, BounceDetails.NONE);
-    }
-
-    @Override
     public boolean add(UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
         return transactions.call(db -> {
             // The lock keeps out another reader of the same report, and an erasure that a suppression would undo.

@@ -10,25 +10,20 @@ import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.LogEntry;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.Act;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
-import dev.bookpost.domain.outbox.OperatorRepository.Filter;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Stats;
-import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
 import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
-import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
-import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.KeyRanges;
@@ -47,44 +42,22 @@ import org.jooq.Field;
 import org.jooq.SortOrder;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** The outbox as operators see it, inside an open transaction. */
 @NullMarked
-record MysqlOperatorRepository(DSLContext db) implements OperatorRepository, InternalDesk {
-
-    @Override
-    public Page<TrackedMail> list(@Nullable Set<MailState> states, Filter filter, Page.Request page) {
-        return search(EmailQuery.of(filter).in(states), page);
-    }
+record MysqlOperatorRepository(DSLContext db) implements OperatorRepository {
 
     @Override
     public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
-        return search(query, RestoreFilter.ANY, page);
-    }
-
-    @Override
-    public Page<TrackedMail> search(EmailQuery query, RestoreFilter restored, Page.Request page) {
         Condition isOlder =
                 page.after() == null ? DSL.noCondition() : EMAIL.SEQ.lt(StoreConventions.parseCursor(page.after()));
-        List<UUID> ids = new EmailSearch(db, query)
-                .first(isOlder.and(MysqlRestoreRepository.matches(restored)), SortOrder.DESC, page.limit() + 1);
+        List<UUID> ids = new EmailSearch(db, query).first(isOlder, SortOrder.DESC, page.limit() + 1);
         return Page.of(new TrackedEmails(db).withIds(ids).reversed(), page, mail -> String.valueOf(mail.seq()));
     }
 
     @Override
-    public int count(@Nullable Set<MailState> states, Filter filter, int limit) {
-        return count(EmailQuery.of(filter).in(states), limit);
-    }
-
-    @Override
     public int count(EmailQuery query, int limit) {
-        return count(query, RestoreFilter.ANY, limit);
-    }
-
-    @Override
-    public int count(EmailQuery query, RestoreFilter restored, int limit) {
-        return new EmailSearch(db, query).count(MysqlRestoreRepository.matches(restored), limit);
+        return new EmailSearch(db, query).count(limit);
     }
 
     @Override
@@ -113,7 +86,7 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository, Int
 
     @Override
     public int requeue(Collection<UUID> ids, UUID act, String operator) {
-        return note(act, operator, Act.Kind.REQUEUED, new DeadEmails(db).requeue(ids, act));
+        return note(act, operator, LoggedAction.REQUEUED, new DeadEmails(db).requeue(ids, act));
     }
 
     /** An email whose lease has expired can be discarded too, but it may have arrived. */
@@ -123,7 +96,7 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository, Int
     }
 
     @Override
-    public List<UUID> withEndedLease() {
+    public List<UUID> findAbandoned() {
         return db.select(EMAIL.ID)
                 .from(Lane.index(db))
                 .where(Lane.SENDING.hasEmail(), Lane.IS_DUE)
@@ -153,11 +126,11 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository, Int
                     .execute();
         }
         new EmailWrites(db).discard(locked, Reason.OPERATOR);
-        return note(act, operator, Act.Kind.DISCARDED, locked.size());
+        return note(act, operator, LoggedAction.DISCARDED, locked.size());
     }
 
     /** An action that changed nothing is not recorded. */
-    private int note(UUID act, String operator, Act.Kind kind, int emails) {
+    private int note(UUID act, String operator, LoggedAction kind, int emails) {
         if (emails > 0) {
             new Acts(db).add(act, operator, kind, emails);
         }
@@ -165,18 +138,13 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository, Int
     }
 
     @Override
-    public List<Act> acts(int limit) {
+    public void log(String operator, LoggedAction action) {
+        new Acts(db).add(UUID.randomUUID(), operator, action, 0);
+    }
+
+    @Override
+    public List<LogEntry> latestLogEntries(int limit) {
         return new Acts(db).latest(limit);
-    }
-
-    @Override
-    public void logChange(String operator, String kind) {
-        new Acts(db).addChange(operator, kind);
-    }
-
-    @Override
-    public List<Change> changes(int limit) {
-        return new Acts(db).latestChanges(limit);
     }
 
     @Override
@@ -191,7 +159,7 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository, Int
     }
 
     @Override
-    public Optional<Act> latestAct(UUID mailId) {
+    public Optional<LogEntry> latestLogEntry(UUID mailId) {
         return new Acts(db).latestAbout(mailId);
     }
 
@@ -207,8 +175,8 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository, Int
 
     @Override
     public void setPaused(boolean paused, String operator) {
-        Act.Kind resumed = isPaused() ? Act.Kind.RESUMED : Act.Kind.RETRIED;
-        new Acts(db).add(UUID.randomUUID(), operator, paused ? Act.Kind.PAUSED : resumed, 0);
+        LoggedAction resumed = isPaused() ? LoggedAction.RESUMED : LoggedAction.RETRIED;
+        new Acts(db).add(UUID.randomUUID(), operator, paused ? LoggedAction.PAUSED : resumed, 0);
         Field<Instant> since = paused ? Sql.NOW : DSL.val(null, CONTROL.PAUSED_SINCE);
         db.insertInto(CONTROL) // a test cleaner may have removed the row
                 .set(CONTROL.ID, 1)
@@ -218,26 +186,6 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository, Int
                 .set(CONTROL.PAUSED_SINCE, since)
                 .set(CONTROL.RETRY_AT, Sql.NOW)
                 .execute();
-    }
-
-    @Override
-    public int requeue(Collection<UUID> ids, UUID act, EmailAddress operator) {
-        return requeue(ids, act, operator.value());
-    }
-
-    @Override
-    public int discard(Collection<UUID> ids, UUID act, EmailAddress operator) {
-        return discard(ids, act, operator.value());
-    }
-
-    @Override
-    public int discardDead(Collection<UUID> ids, UUID act, EmailAddress operator) {
-        return discardDead(ids, act, operator.value());
-    }
-
-    @Override
-    public void setPaused(boolean paused, EmailAddress operator) {
-        setPaused(paused, operator.value());
     }
 
     @Override
@@ -268,13 +216,13 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository, Int
     }
 
     @Override
-    public Optional<ProblemRepository> problems() {
-        return Optional.of(new MysqlProblems(db));
+    public ProblemRepository problems() {
+        return new MysqlProblems(db);
     }
 
     @Override
-    public Optional<ResendRepository> resends() {
-        return Optional.of(new MysqlResendRepository(db));
+    public ResendRepository resends() {
+        return new MysqlResendRepository(db);
     }
 
     @Override
@@ -294,38 +242,18 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository, Int
     }
 
     @Override
-    public InternalDesk internal() {
-        return this;
+    public DeliveryRepository deliveries() {
+        return new MysqlDeliveries(db);
     }
 
     @Override
-    public Optional<DeliveryRepository> deliveries() {
-        return Optional.of(new MysqlDeliveries(db));
-    }
-
-    @Override
-    public Optional<CaptureRepository> captures() {
-        return Optional.of(new JooqCaptures(KeyRanges.within(db), MysqlOutboxStore.CAPTURES));
-    }
-
-    @Override
-    public Page<Suppression> suppressions(Page.Request page) {
-        return new MysqlSuppressions(db).list(page);
+    public CaptureRepository captures() {
+        return new JooqCaptures(KeyRanges.within(db), MysqlOutboxStore.CAPTURES);
     }
 
     @Override
     public SuppressionRepository suppressions() {
         return new MysqlSuppressions(db);
-    }
-
-    @Override
-    public Page<SuppressedAddress> searchSuppressed(String text, Page.Request page) {
-        return new MysqlSuppressions(db).search(text, page);
-    }
-
-    @Override
-    public boolean liftSuppression(EmailAddress address) {
-        return new MysqlSuppressions(db).liftOne(address.value());
     }
 
     @Override

@@ -8,12 +8,11 @@ import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.RecipientTally;
-import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +26,6 @@ import org.jooq.Record2;
 import org.jooq.SelectConditionStep;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** What dispatchers do with the outbox, inside one open transaction. */
 @NullMarked
@@ -53,8 +51,8 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
     }
 
     @Override
-    public Optional<Mail> lockLost() {
-        return claims.lockLost();
+    public Optional<Mail> lockAbandoned() {
+        return claims.lockAbandoned();
     }
 
     @Override
@@ -94,8 +92,8 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
     }
 
     @Override
-    public Optional<WaitRepository> waits() {
-        return Optional.of(new MysqlWaits(db));
+    public WaitRepository waits() {
+        return new MysqlWaits(db);
     }
 
     @Override
@@ -134,27 +132,22 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
     }
 
     @Override
-    public Optional<RecipientTally> tally() {
-        return Optional.of(MysqlOutboxStore.tally(db));
+    public RecipientTally tally() {
+        return MysqlOutboxStore.tally(db);
     }
 
     @Override
-    public Optional<ResendRepository> resends() {
-        return Optional.of(new MysqlResendRepository(db));
+    public ResendRepository resends() {
+        return new MysqlResendRepository(db);
     }
 
     @Override
-    public Optional<DeliveryRepository> deliveries() {
-        return Optional.of(new MysqlDeliveries(db));
+    public DeliveryRepository deliveries() {
+        return new MysqlDeliveries(db);
     }
 
     @Override
-    public @Nullable Instant report(UUID dispatcher, RelayState relay, @Nullable String lastError) {
-        return report(dispatcher, new DispatcherReport(relay, lastError, 0, 0));
-    }
-
-    @Override
-    public @Nullable Instant report(UUID dispatcher, DispatcherReport report) {
-        return MysqlHeartbeats.write(db, dispatcher, report).retryAt();
+    public HeartbeatReply report(UUID dispatcher, DispatcherReport report) {
+        return MysqlHeartbeats.write(db, dispatcher, report);
     }
 }

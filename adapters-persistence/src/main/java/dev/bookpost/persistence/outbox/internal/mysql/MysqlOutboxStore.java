@@ -7,13 +7,11 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.TA
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
-import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
@@ -33,14 +31,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.Table;
 import org.jooq.exception.DataAccessException;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It keeps times as numbers and text as bytes, which no driver or server setting converts.
  */
 @NullMarked
-public final class MysqlOutboxStore implements OperatorStore {
+public final class MysqlOutboxStore implements OutboxStore {
 
     static final JooqCaptures.Columns CAPTURES = new JooqCaptures.Columns(
             CAPTURE.EMAIL_ID,
@@ -73,11 +69,6 @@ public final class MysqlOutboxStore implements OperatorStore {
     private final OwnTransactions transactions;
     private final ParkedGroups parkedGroups = new ParkedGroups();
 
-    /** Uses the tables with this prefix in the database that is current now. */
-    public MysqlOutboxStore(DataSource dataSource, SQLDialect dialect, String prefix) {
-        this(dataSource, dialect, DSL.using(dataSource, dialect).fetchValue(DSL.currentSchema()), prefix);
-    }
-
     /** Uses the tables with this prefix in this database, or on H2 in this schema. */
     public MysqlOutboxStore(DataSource dataSource, SQLDialect dialect, String database, String prefix) {
         transactions = new OwnTransactions(
@@ -85,18 +76,9 @@ public final class MysqlOutboxStore implements OperatorStore {
     }
 
     @Override
-    public UUID add(Connection connection, EncodedEmail email) throws SQLException {
-        return write(connection, writes -> writes.add(email));
-    }
-
-    @Override
-    public UUID addCopies(Connection connection, List<EncodedEmail> siblings) throws SQLException {
-        return write(connection, writes -> writes.addSiblings(siblings));
-    }
-
-    @Override
-    public UUID addWithSubject(Connection connection, List<EncodedEmail> siblings, String subject) throws SQLException {
-        return write(connection, writes -> writes.keeping(subject).addSiblings(siblings));
+    public UUID add(Connection connection, SiblingEmails siblings) throws SQLException {
+        return write(
+                connection, writes -> writes.keeping(siblings.keptSubject()).addSiblings(siblings.emails()));
     }
 
     @Override
@@ -172,11 +154,6 @@ public final class MysqlOutboxStore implements OperatorStore {
     }
 
     @Override
-    public boolean renewReport(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
-        return renewHeartbeat(dispatcher, retryAt, extraLifetime).isPresent();
-    }
-
-    @Override
     public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
         return Autocommit.call(
                 transactions.dataSource(),
@@ -185,22 +162,13 @@ public final class MysqlOutboxStore implements OperatorStore {
     }
 
     @Override
-    public HeartbeatReply writeHeartbeat(
-            UUID dispatcher, DispatcherReport report, Consumer<OutboxRepository> otherWork) {
-        return transactions.call(db -> {
-            otherWork.accept(new MysqlOutboxRepository(db));
-            return MysqlHeartbeats.write(db, dispatcher, report);
-        });
-    }
-
-    @Override
     public boolean parkLongGroups() {
         return transactions.call(parkedGroups::runPass);
     }
 
     @Override
-    public Optional<CaptureRepository> captures() {
-        return Optional.of(new JooqCaptures(transactions, CAPTURES));
+    public CaptureRepository captures() {
+        return new JooqCaptures(transactions, CAPTURES);
     }
 
     @Override

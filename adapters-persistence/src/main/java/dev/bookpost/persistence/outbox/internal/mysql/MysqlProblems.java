@@ -9,6 +9,7 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.ProblemRepository;
@@ -81,7 +82,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
     }
 
     @Override
-    public int countResentOrDiscardedAfter(Instant time, OperatorRepository.Act.Kind kind) {
+    public int countResentOrDiscardedAfter(Instant time, LoggedAction kind) {
         return db.select(ACT.MAILS)
                 .from(ACT)
                 .where(ACT.ACTED_AT.gt(time), ACT.KIND.eq(kind.name()))

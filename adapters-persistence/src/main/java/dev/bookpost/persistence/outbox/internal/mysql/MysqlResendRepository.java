@@ -11,8 +11,8 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SU
 
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.EncodedEmail;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
@@ -214,10 +214,7 @@ final class MysqlResendRepository extends SqlResendRepository {
     }
 
     @Override
-    protected void addToLog(
-            UUID entry, String operator, OperatorRepository.Act.Kind kind, String exactKind, int emails) {
-        Acts acts = new Acts(db);
-        acts.add(entry, operator, kind, emails);
-        acts.setExactKind(entry, exactKind);
+    protected void addToLog(UUID entry, String operator, LoggedAction action, int emails) {
+        new Acts(db).add(entry, operator, action, emails);
     }
 }

@@ -2,10 +2,10 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
-import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.persistence.outbox.internal.restore.RestoreTables;
 import dev.bookpost.persistence.outbox.internal.restore.SqlRestoreRepository;
 import java.time.Instant;
@@ -40,7 +40,7 @@ final class MysqlRestoreRepository extends SqlRestoreRepository {
         super(db, TABLES);
     }
 
-    static Condition matches(RestoreFilter filter) {
+    static Condition matches(EmailQuery.Restored filter) {
         return RestoreTables.matches(filter, IS_SET_ASIDE);
     }
 

@@ -93,11 +93,6 @@ record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
                 isOfParty);
     }
 
-    @Override
-    public void wake(UUID id) {
-        wake(List.of(id), EMAIL.WAIT_PARTY.gt(Wait.NOT_HELD));
-    }
-
     private int wake(List<UUID> ids, Condition condition) {
         List<UUID> locked = Sql.lockAvailable(db, EMAIL.ID, ids, condition.and(IS_AWAY));
         return locked.isEmpty()
@@ -133,8 +128,7 @@ record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
                 .fetch(EMAIL.ID);
     }
 
-    @Override
-    public DelayedEmails delayed() {
+    DelayedEmails delayed() {
         return DelayRule.apply(this);
     }
 

@@ -3,17 +3,15 @@ package dev.bookpost.persistence.outbox.internal.resend;
 import static dev.bookpost.persistence.outbox.internal.resend.ResendTables.tableOf;
 
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
-import dev.bookpost.domain.outbox.internal.resend.LoggedAction;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository.Shortened;
 import dev.bookpost.domain.outbox.internal.resend.StoredContents;
 import dev.bookpost.persistence.outbox.internal.Savepoints;
-import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -68,9 +66,7 @@ public abstract class SqlResendRepository implements ResendRepository {
 
     protected abstract void clearSubjects(List<UUID> ids);
 
-    /** Earlier releases show the kind, because they do not know the exact one. */
-    protected abstract void addToLog(
-            UUID entry, String operator, OperatorRepository.Act.Kind kind, String exactKind, int emails);
+    protected abstract void addToLog(UUID entry, String operator, LoggedAction action, int emails);
 
     @Override
     public Set<UUID> lock(Collection<UUID> ids) {
@@ -84,10 +80,9 @@ public abstract class SqlResendRepository implements ResendRepository {
 
     @Override
     public void log(UUID entry, String operator, LoggedAction action, int emails) {
-        OperatorRepository.Act.Kind kind =
-                action.countsAsResent() ? OperatorRepository.Act.Kind.REQUEUED : StoreConventions.OTHER_ACT;
+
         Savepoints.refuseIfDenied(ResendRefusal.NO_PRIVILEGE_ON_EMAILS, () -> {
-            addToLog(entry, operator, kind, action.name(), emails);
+            addToLog(entry, operator, action, emails);
             return entry;
         });
     }

@@ -1,8 +1,8 @@
 package dev.bookpost.persistence.outbox.internal.restore;
 
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
-import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.persistence.outbox.internal.Heartbeats;
 import dev.bookpost.persistence.outbox.internal.resend.ResendTables;
 import java.time.Instant;
@@ -43,7 +43,7 @@ public record RestoreTables(Queue queue, Heartbeats heartbeats, ResendTables all
     }
 
     /** Takes the condition for an email that is set aside. */
-    public static Condition matches(RestoreFilter filter, Condition isSetAside) {
+    public static Condition matches(EmailQuery.Restored filter, Condition isSetAside) {
         return switch (filter) {
             case ANY -> DSL.noCondition();
             case SET_ASIDE -> isSetAside;

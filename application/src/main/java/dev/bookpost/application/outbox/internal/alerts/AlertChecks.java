@@ -74,7 +74,7 @@ public final class AlertChecks implements AutoCloseable {
 
         // A stall is logged anyway.
         alerts = new OperatorAlerts(store, alertStates, hasChannel ? isStalled : () -> false, poster, clock);
-        captures = sendsAll ? store.captures().map(stored -> new CaptureAlert(stored, clock)) : Optional.empty();
+        captures = sendsAll ? Optional.of(new CaptureAlert(store.captures(), clock)) : Optional.empty();
     }
 
     /** Takes each email that a dispatcher has written. */

@@ -8,7 +8,6 @@ import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.health.FailureStart;
 import dev.bookpost.domain.outbox.internal.health.UnknownDomains;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -41,8 +40,7 @@ record ExitAlert(OutboxStore store, AlertLog alertLog) {
 
     private long routineDelays() {
         return UnknownDomains.countRoutine(
-                store.readProblems(ProblemRepository::failureStarts).orElse(List.of()).stream()
-                        .map(FailureStart::cause));
+                store.readProblems(ProblemRepository::failureStarts).stream().map(FailureStart::cause));
     }
 
     /** The count of due emails includes those that wait behind their group. The age leaves them out, but is in whole seconds. */

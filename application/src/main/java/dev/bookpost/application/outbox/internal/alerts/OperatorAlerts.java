@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProblemRepository;
@@ -17,7 +16,6 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,8 +31,7 @@ public final class OperatorAlerts {
     /** Log filters know this name. */
     private static final Logger log = LoggerFactory.getLogger("dev.bookpost.application.outbox.AlertOperatorUseCase");
 
-    private final Function<Instant, OutboxActivity> activitySince;
-    private final @Nullable OutboxStore store;
+    private final OutboxStore store;
     private final BooleanSupplier isStalled;
     private final InstantSource clock;
     private final Instant startedAt;
@@ -49,15 +46,6 @@ public final class OperatorAlerts {
     private boolean databaseAlertSent;
     private boolean stallAlertSent;
 
-    /** Works from {@link OperatorRepository#overview} alone, and so reports neither a failover nor a stalled dispatcher. */
-    public OperatorAlerts(
-            Function<Instant, OperatorRepository.Overview> overviewSince,
-            AlertRepository alerts,
-            AlertPoster poster,
-            InstantSource clock) {
-        this(overviewSince.andThen(OutboxActivity::of), null, () -> false, alerts, poster, clock);
-    }
-
     /** Takes where to remember what was announced, and a check of whether this process has stalled. */
     public OperatorAlerts(
             OutboxStore store,
@@ -65,17 +53,6 @@ public final class OperatorAlerts {
             BooleanSupplier isStalled,
             AlertPoster poster,
             InstantSource clock) {
-        this(store::activitySince, store, isStalled, alerts, poster, clock);
-    }
-
-    private OperatorAlerts(
-            Function<Instant, OutboxActivity> activitySince,
-            @Nullable OutboxStore store,
-            BooleanSupplier isStalled,
-            AlertRepository alerts,
-            AlertPoster poster,
-            InstantSource clock) {
-        this.activitySince = activitySince;
         this.store = store;
         this.isStalled = isStalled;
         this.clock = clock;
@@ -84,14 +61,10 @@ public final class OperatorAlerts {
         alertLog = new AlertLog(alerts, poster, clock, log);
         stops = new StopAlerts(
                 alertLog,
-                since -> read(problems -> Losses.since(problems, since)),
-                stats -> read(problems -> Impact.of(stats, problems)).orElse(Impact.ALL_EMAILS),
+                since -> store.readProblems(problems -> Losses.since(problems, since)),
+                stats -> store.readProblems(problems -> Impact.of(stats, problems)),
                 startedAt);
         reports = new ProblemReports(alertLog);
-    }
-
-    private <R> Optional<R> read(Function<ProblemRepository, R> work) {
-        return store == null ? Optional.empty() : store.readProblems(work);
     }
 
     /** Sends the alerts that are due, and returns whether any email is due. An alert that fails is tried again by a later call. */
@@ -115,7 +88,7 @@ public final class OperatorAlerts {
         }
         alertLog.refresh();
         boolean isExplained = activity.stats().paused() || (stops.isStopped() && stops.isAnnounced());
-        if (store != null && !isExplained) { // first, because the next process can still make the report
+        if (!isExplained) { // first, because the next process can still make the report
             new ExitAlert(store, alertLog).check(activity, reports.knownDelays());
         }
         checkProblems(activity, now, true);
@@ -157,10 +130,8 @@ public final class OperatorAlerts {
         checkThisProcess();
         alertLog.refresh();
         stops.check(activity, now, stableAfter);
-        if (store != null) {
-            failover.check(store.providers(), activity.sent() > 0, now)
-                    .forEach(alert -> alertLog.announce(alert.kind(), alert.active(), alert::message));
-        }
+        failover.check(store.providers(), activity.sent() > 0, now)
+                .forEach(alert -> alertLog.announce(alert.kind(), alert.active(), alert::message));
         checkProblems(activity, now, isExiting);
         calmUntil = endOfCalm(activity, now);
         return activity.stats().due() > 0 && !activity.stats().paused();
@@ -170,7 +141,7 @@ public final class OperatorAlerts {
     private @Nullable OutboxActivity readActivity(Instant now) {
         OutboxActivity activity;
         try {
-            activity = activitySince.apply(now.minus(StopAlerts.SENT_RECENTLY));
+            activity = store.activitySince(now.minus(StopAlerts.SENT_RECENTLY));
         } catch (RuntimeException e) {
             Instant since = requireNonNullElse(databaseFailingSince, now);
             databaseFailingSince = since;
@@ -190,15 +161,13 @@ public final class OperatorAlerts {
     private void checkProblems(OutboxActivity activity, Instant now, boolean isExiting) {
         stops.outdatedRecovery()
                 .ifPresent(reports::repeatDelaysUnlessReportedSince); // "recovered" must not be the last word
-        DelayedEmails delayed = store == null ? DelayedEmails.NONE : store.delayed();
+        DelayedEmails delayed = store.delayed();
         if (activity.sent() > 0
                 || delayed.count() == 0) { // in an outage, the count dips whenever an email gets its first try
             reports.limitKnownDelays(delayed.count());
         }
-        Optional<Instant> storeTime = read(ProblemRepository::now);
-        Optional<Duration> wait = store != null && storeTime.isPresent()
-                ? reports.check(store, storeTime.get(), delayed, stops.isRecentlyAnnounced(now), isExiting)
-                : reports.checkTotals(activity, delayed, now);
+        Instant storeTime = store.readProblems(ProblemRepository::now);
+        Optional<Duration> wait = reports.check(store, storeTime, delayed, stops.isRecentlyAnnounced(now), isExiting);
         reportDueAt = wait.map(now::plus).orElse(Instant.MAX);
     }
 

@@ -1,10 +1,7 @@
 package dev.bookpost.application.outbox.internal.alerts;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.internal.health.CommonReplies;
@@ -89,8 +86,7 @@ final class ProblemReports {
             OutboxStore store, Instant now, DelayedEmails delayed, boolean isDelayExplained, boolean isExiting) {
         Instant upTo = isExiting ? now : now.minus(TIME_TO_COMMIT);
         startIfNew(now);
-        boolean hasVeryRecentLoss =
-                store.readProblems(all -> noteLosses(all, upTo)).orElseThrow();
+        boolean hasVeryRecentLoss = store.readProblems(all -> noteLosses(all, upTo));
         if (!isDelayExplained) {
             noteDelays(store, delayed, now);
         }
@@ -101,22 +97,6 @@ final class ProblemReports {
             wait = report(store, delayed, now, upTo);
         }
         return hasVeryRecentLoss ? Optional.of(TIME_TO_COMMIT) : wait;
-    }
-
-    /** Reports the totals of a store that has no {@link ProblemRepository}, when an email has died and while any is delayed. */
-    Optional<Duration> checkTotals(OutboxActivity activity, DelayedEmails delayed, Instant now) {
-        startIfNew(now);
-        lastLoss = requireNonNullElse(activity.lastDeath(), Instant.EPOCH);
-        Optional<Duration> wait = timeUntilDue(now, delayed.count() > 0);
-        if (wait.isEmpty() || wait.get().isPositive()) {
-            return wait;
-        }
-        String text = "Some emails failed. Dead emails: %d. Delayed emails: %d. %s"
-                .formatted(activity.stats().dead(), delayed.count(), delayed.reply());
-        if (alertLog.reserve(REPORT) && alertLog.post(text.strip())) {
-            remember(now, latest(lastLoss, now), delayed);
-        }
-        return Optional.empty();
     }
 
     /** It also starts again if the database's clock was set back, which would otherwise silence the reports. */
@@ -174,9 +154,7 @@ final class ProblemReports {
     private void noteDelays(OutboxStore store, DelayedEmails delayed, Instant now) {
         long unreported = delayed.count() == 0
                 ? 0
-                : store.readProblems(all -> newDelays(all, delayed))
-                        .orElseThrow()
-                        .count();
+                : store.readProblems(all -> newDelays(all, delayed)).count();
         if (unreported > alertLog.value(MOST_NEW_DELAYS)) {
             long seenAt = hasSeenDelay() ? alertLog.value(DELAY_SEEN_AT) : AlertLog.asValue(now);
             alertLog.set(Map.of(DELAY_SEEN_AT, seenAt, MOST_NEW_DELAYS, unreported));
@@ -215,8 +193,7 @@ final class ProblemReports {
             return Optional.of(RESERVED_FOR);
         }
         Instant since = alertLog.time(LOSSES_UP_TO);
-        Report report =
-                store.readProblems(all -> compose(all, delayed, since, upTo)).orElseThrow();
+        Report report = store.readProblems(all -> compose(all, delayed, since, upTo));
         if (report.text().isEmpty() || (report.isRoutine() && now.isBefore(last.plus(ROUTINE_INTERVAL)))) {
             // An operator has already resent or discarded the emails that made it due.
             lastLoss = Instant.EPOCH;

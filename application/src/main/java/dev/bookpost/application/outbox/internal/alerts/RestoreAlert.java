@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.internal.alerts;
 
 import dev.bookpost.domain.outbox.AlertRepository;
-import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
 import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import java.time.Duration;
@@ -25,7 +25,7 @@ public final class RestoreAlert {
     /** A channel that is added later has no use for an old restore, unless its emails are still waiting. */
     private static final Duration IS_NEWS_FOR = Duration.ofDays(1);
 
-    private final DeskTransactions desks;
+    private final OperatorTransactions desks;
     private final Supplier<Optional<Instant>> restoredAt;
     private final AlertLog alertLog;
     private final InstantSource clock;
@@ -33,7 +33,7 @@ public final class RestoreAlert {
 
     /** Takes what this process knows of the latest restore without asking the database. */
     public RestoreAlert(
-            DeskTransactions desks,
+            OperatorTransactions desks,
             Supplier<Optional<Instant>> restoredAt,
             AlertRepository alerts,
             AlertPoster poster,
@@ -53,7 +53,7 @@ public final class RestoreAlert {
     public void check() {
         Optional<Instant> known = restoredAt.get();
         alertLog.refresh();
-        boolean isSettled = desks.manage(desk -> read(desk.internal().restores()))
+        boolean isSettled = desks.manage(desk -> read(desk.restores()))
                 .filter(this::isNews)
                 .map(this::announce)
                 .orElse(true);

@@ -48,7 +48,7 @@ final class StopAlerts {
     private static final String RECOVERED_AT = "stopped:recovered-at";
 
     private final AlertLog alertLog;
-    private final Function<Instant, Optional<Losses>> lossesAfter;
+    private final Function<Instant, Losses> lossesAfter;
     private final Function<Stats, Impact> impactOf;
     private final FailingProcessAlert failingProcess;
     private boolean isStopped;
@@ -60,10 +60,7 @@ final class StopAlerts {
     private long lastWaiting;
 
     StopAlerts(
-            AlertLog alertLog,
-            Function<Instant, Optional<Losses>> lossesAfter,
-            Function<Stats, Impact> impactOf,
-            Instant now) {
+            AlertLog alertLog, Function<Instant, Losses> lossesAfter, Function<Stats, Impact> impactOf, Instant now) {
         this.alertLog = alertLog;
         this.lossesAfter = lossesAfter;
         this.impactOf = impactOf;
@@ -205,7 +202,8 @@ final class StopAlerts {
 
     private String recovery(OutboxActivity activity) {
         Instant since = alertLog.time(STOPPED_AT);
-        Optional<Losses> losses = since.equals(Instant.EPOCH) ? Optional.empty() : lossesAfter.apply(since);
+        Optional<Losses> losses =
+                since.equals(Instant.EPOCH) ? Optional.empty() : Optional.of(lossesAfter.apply(since));
         return "Email sending has recovered."
                 + losses.map(lost -> " " + new ReportText().lost(lost).sentence(since))
                         .orElse("")

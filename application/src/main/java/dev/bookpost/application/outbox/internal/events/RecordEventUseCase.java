@@ -76,9 +76,7 @@ public record RecordEventUseCase(
     private List<TrackingCode> codesOf(DeliveryEvent event) {
         String providerId = Delivery.storableId(event.providerId());
         return event.codes().isEmpty() && providerId != null
-                ? store.call(outbox -> outbox.deliveries()
-                        .map(records -> records.findCodes(providerId))
-                        .orElse(List.of()))
+                ? store.call(outbox -> outbox.deliveries().findCodes(providerId))
                 : event.codes();
     }
 
@@ -116,7 +114,7 @@ public record RecordEventUseCase(
     }
 
     private Change update(OutboxRepository outbox, UUID id, String provider, DeliveryEvent event) {
-        DeliveryRepository deliveries = outbox.deliveries().orElseThrow();
+        DeliveryRepository deliveries = outbox.deliveries();
         // The email is locked before its record, as in a claim. Settling skips it meanwhile, and later finds its lease
         // gone.
         Optional<Mail> unfinished = deliveries.lockUnfinished(id);

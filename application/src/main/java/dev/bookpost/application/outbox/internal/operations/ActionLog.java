@@ -1,8 +1,8 @@
 package dev.bookpost.application.outbox.internal.operations;
 
-import dev.bookpost.domain.outbox.DeskTransactions;
-import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.Act;
+import dev.bookpost.domain.outbox.LogEntry;
+import dev.bookpost.domain.outbox.LoggedAction;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -15,39 +15,31 @@ import org.jspecify.annotations.NullMarked;
  * {@code application@localhost.localdomain} for the library and {@code actuator} for Actuator.
  */
 @NullMarked
-public record ActionLog(DeskTransactions transactions, Operator operator) {
+public record ActionLog(OperatorTransactions transactions, Operator operator) {
 
-    /** The changes that a store does not log by itself. No entry names an address. */
-    public enum OtherChange {
-        LIFTED,
-        BULK_LIFTED,
-        TESTED,
-        ALERT_TESTED,
-        CLEARED,
-        ERASED
+    /** The name under which the setup pages know this action. */
+    public static final class OtherChange {
+        public static final LoggedAction TESTED = LoggedAction.TESTED;
+
+        private OtherChange() {}
     }
 
     /** Adds an entry in this operator's name. */
-    public void add(OtherChange kind) {
+    public void add(LoggedAction action) {
         operator.requireMayChange();
         transactions.manage(desk -> {
-            desk.logChange(operator.name(), kind.name());
-            return kind;
+            desk.log(operator.name(), action);
+            return action;
         });
     }
 
-    /** Returns the latest entries of every kind: the {@link #acts} and the other changes. */
-    public List<OperatorRepository.Change> changes() {
-        return transactions.manage(desk -> desk.changes(Operations.MOST_SHOWN));
-    }
-
-    /** Returns only the latest pauses, retries, requeues and discards, which the store logs by itself. */
-    public List<Act> acts() {
-        return transactions.manage(desk -> desk.acts(Operations.MOST_SHOWN));
+    /** Returns the latest entries, newest first. */
+    public List<LogEntry> latest() {
+        return transactions.manage(desk -> desk.latestLogEntries(Operations.MOST_SHOWN));
     }
 
     /** Returns what an operator last did with the email. */
-    public Optional<Act> latestAct(UUID id) {
-        return transactions.manage(desk -> desk.latestAct(id));
+    public Optional<LogEntry> latestAbout(UUID id) {
+        return transactions.manage(desk -> desk.latestLogEntry(id));
     }
 }

@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.application.outbox.internal.removals.RemovalLog;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.internal.desk.SuppressionRepository;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import java.time.Instant;
@@ -25,14 +26,14 @@ public record BulkUnblock(Operations operations, Instant since, Instant upTo) {
         operations.operator().requireMayChange();
         int unblocked = inBatches(this::unblock);
         if (unblocked > 0) {
-            operations.log().add(ActionLog.OtherChange.BULK_LIFTED);
+            operations.log().add(LoggedAction.BULK_LIFTED);
         }
         return unblocked;
     }
 
     private void unblock(List<String> addresses) {
         RemovalLog.unblocked(operations.transactions().manage(desk -> {
-            SuppressionRepository suppressions = desk.internal().suppressions();
+            SuppressionRepository suppressions = desk.suppressions();
             List<SuppressedAddress> before = suppressions.among(addresses);
             suppressions.lift(addresses);
             return before;
@@ -46,7 +47,7 @@ public record BulkUnblock(Operations operations, Instant since, Instant upTo) {
             String after = batch.isEmpty() ? "" : batch.getLast();
             batch = operations
                     .transactions()
-                    .manage(desk -> desk.internal().suppressions().unblockable(since, upTo, after, Operations.BATCH));
+                    .manage(desk -> desk.suppressions().unblockable(since, upTo, after, Operations.BATCH));
             if (!batch.isEmpty()) {
                 action.accept(batch);
             }

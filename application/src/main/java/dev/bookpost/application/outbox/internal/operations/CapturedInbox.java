@@ -6,6 +6,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.CapturedEmail;
 import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailPreview;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ public record CapturedInbox(Operations operations, MailPreview preview) {
     private Page<CapturedEmail> list(Page.Request page) {
         return operations
                 .transactions()
-                .manage(desk -> desk.captures().flatMap(preview::readerOf).map(emails -> emails.list(page)))
+                .manage(desk -> preview.readerOf(desk.captures()).map(emails -> emails.list(page)))
                 .orElseGet(() -> new Page<>(List.of(), null))
                 .map(email -> operations.operator().mayReadContents()
                         ? email
@@ -62,15 +63,15 @@ public record CapturedInbox(Operations operations, MailPreview preview) {
         }
         return operations
                 .transactions()
-                .manage(desk -> desk.captures().flatMap(preview::readerOf).flatMap(emails -> emails.read(id)));
+                .manage(desk -> preview.readerOf(desk.captures()).flatMap(emails -> emails.read(id)));
     }
 
     /** Deletes all captured emails. Their history stays. */
     public void clear() {
         operations.operator().requireMayChange();
         operations.transactions().manage(desk -> {
-            desk.captures().ifPresent(stored -> stored.trim(0, 0));
-            desk.logChange(operations.operator().name(), ActionLog.OtherChange.CLEARED.name());
+            desk.captures().trim(0, 0);
+            desk.log(operations.operator().name(), LoggedAction.CLEARED);
             return true;
         });
     }

@@ -3,16 +3,15 @@ package dev.bookpost.application.outbox.internal.operations;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -34,22 +33,13 @@ import org.jspecify.annotations.Nullable;
  * Requeues or discards many dead emails. They are read in short transactions, so that a million of them are neither locked for
  * long nor held in memory.
  *
- * @param restored only the console chooses by this, and so can requeue the emails that a restore has set aside
- * @param enqueuedBefore null for any time
  * @param isPicked whether an operator chose each email. Ids alone do not show that, because a command's limit sets them too
  * @param subject null for any
- * @param upToSeq leaves out emails with a higher sequence number
  * @param leftOut only the console leaves any out, until the operator ticks a box
  */
 @NullMarked
 public record DeadBatches(
-        DeadFilter filter,
-        RestoreFilter restored,
-        @Nullable Instant enqueuedBefore,
-        boolean isPicked,
-        @Nullable SubjectFilter subject,
-        long upToSeq,
-        LeftOut leftOut) {
+        DeadFilter filter, boolean isPicked, @Nullable SubjectFilter subject, LeftOut leftOut) {
 
     /** The emails for which an action is likely to be a mistake. */
     public enum LeftOut {
@@ -61,8 +51,8 @@ public record DeadBatches(
     }
 
     /** Selects emails by their conditions. */
-    public DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore) {
-        this(filter, RestoreFilter.ANY, enqueuedBefore, false, null, Long.MAX_VALUE, LeftOut.NONE);
+    public DeadBatches(DeadFilter filter) {
+        this(filter, false, null, LeftOut.NONE);
     }
 
     /**
@@ -91,7 +81,7 @@ public record DeadBatches(
     public BulkResult requeue(Operations operations, boolean dryRun, int limit, BulkCursor cursor) {
         operations.operator().requireMayChange();
         if (!dryRun && cursor.isAtStart() && liftRefusalsOfSkipped(operations, limit) > 0) {
-            operations.log().add(ActionLog.OtherChange.BULK_LIFTED);
+            operations.log().add(LoggedAction.BULK_LIFTED);
         }
         UUID act = cursor.logEntry();
         String operator = operations.operator().name();
@@ -119,7 +109,7 @@ public record DeadBatches(
     public void forEach(Operations operations, int limit, Consumer<List<TrackedMail>> work) {
         forEachBatch(operations.transactions(), BulkCursor.unlimited(), limit, false, batch -> {
             if (!batch.isEmpty()) {
-                EmailQuery query = EmailQuery.of(OperatorRepository.Filter.ANY).among(batch.keySet());
+                EmailQuery query = EmailQuery.ANY.among(batch.keySet());
                 work.accept(operations
                         .emails()
                         .search(query, new Page.Request(null, batch.size()))
@@ -134,7 +124,7 @@ public record DeadBatches(
      * Ann's password reset has expired, but her next one must be sent. Resending unblocks the other recipients.
      */
     private int liftRefusalsOfSkipped(Operations operations, int limit) {
-        if (filter.reason() != Reason.NO_SUCH_ADDRESS) {
+        if (filter.query().reason() != Reason.NO_SUCH_ADDRESS) {
             return 0;
         }
         AtomicInteger lifted = new AtomicInteger();
@@ -146,21 +136,21 @@ public record DeadBatches(
                     skipped,
                     () -> operations
                             .transactions()
-                            .manage(desk -> desk.internal().suppressions().liftRefusals(skipped))));
+                            .manage(desk -> desk.suppressions().liftRefusals(skipped))));
         });
         return lifted.get();
     }
 
     /** A resend for any other reason skips the emails to suppressed addresses. */
     private int loggingUnblocked(Operations operations, List<UUID> ids, Supplier<Integer> action) {
-        return filter.reason() == Reason.NO_SUCH_ADDRESS && !ids.isEmpty()
+        return filter.query().reason() == Reason.NO_SUCH_ADDRESS && !ids.isEmpty()
                 ? operations.suppressed().loggingUnblocked(ids, action)
                 : action.get();
     }
 
     /** Applies an action, which returns how many emails it changed, to those that are not skipped. */
     private BulkResult inBatches(
-            DeskTransactions transactions,
+            OperatorTransactions transactions,
             BulkCursor cursor,
             int limit,
             boolean requeues,
@@ -186,7 +176,7 @@ public record DeadBatches(
 
     /** Passes on what would become of each email, oldest first, and returns how many there were. */
     private int forEachBatch(
-            DeskTransactions transactions,
+            OperatorTransactions transactions,
             BulkCursor cursor,
             int limit,
             boolean requeues,
@@ -194,9 +184,10 @@ public record DeadBatches(
         int matched = 0;
         while (matched < limit) {
             long after = cursor.lastSeq();
-            boolean dropsSome = subject != null || leftOut != LeftOut.NONE || restored != RestoreFilter.ANY;
+            boolean dropsSome =
+                    subject != null || leftOut != LeftOut.NONE || filter.query().restored() != EmailQuery.Restored.ANY;
             int size = dropsSome ? Operations.BATCH : Math.min(Operations.BATCH, limit - matched);
-            List<DeadMail> batch = transactions.manage(desk -> desk.findDead(filter, after, size));
+            List<DeadMail> batch = transactions.manage(desk -> desk.findDead(candidates(), after, size));
             SequencedMap<UUID, ActionResult> results = transactions.manage(desk -> judge(desk, batch, requeues));
             while (results.size() > limit - matched) {
                 results.pollLastEntry();
@@ -210,22 +201,33 @@ public record DeadBatches(
         return matched;
     }
 
+    /** Leaves to {@link #judge} the conditions that could make one query read all dead emails to fill a batch. */
+    private DeadFilter candidates() {
+        return new DeadFilter(
+                filter.query()
+                        .withRestored(EmailQuery.Restored.ANY)
+                        .enqueuedBefore(null)
+                        .between(0, Long.MAX_VALUE),
+                filter.deadBefore());
+    }
+
     private SequencedMap<UUID, ActionResult> judge(OperatorRepository desk, List<DeadMail> batch, boolean requeues) {
+        EmailQuery query = filter.query();
         List<DeadMail> emails =
-                batch.stream().filter(mail -> mail.seq() <= upToSeq).toList();
+                batch.stream().filter(mail -> mail.seq() <= query.upToSeq()).toList();
         SequencedMap<UUID, ActionResult> results = new LinkedHashMap<>();
         emails.forEach(mail -> results.put(mail.id(), ActionResult.DONE));
         List<UUID> ids = List.copyOf(results.keySet());
         if (requeues) {
-            results.putAll(RequeueRule.skippedInBulk(desk, emails, filter, restored, isPicked));
+            results.putAll(RequeueRule.skippedInBulk(desk, emails, filter, isPicked));
         }
-        if (restored != RestoreFilter.ANY) {
-            Set<UUID> setAside = desk.internal().restores().setAsideAmong(ids);
-            results.keySet().removeIf(id -> !restored.matches(setAside.contains(id)));
+        if (query.restored() != EmailQuery.Restored.ANY) {
+            Set<UUID> setAside = desk.restores().setAsideAmong(ids);
+            results.keySet().removeIf(id -> !query.restored().matches(setAside.contains(id)));
         }
-        if (enqueuedBefore != null) {
-            OperatorRepository.Filter tooLate = new OperatorRepository.Filter(null, null, null, enqueuedBefore);
-            desk.findDead(new DeadFilter(tooLate, ids, null, null), 0, Operations.BATCH)
+        if (query.before() != null) {
+            EmailQuery tooLate = EmailQuery.ANY.among(ids).enqueuedSince(query.before());
+            desk.findDead(new DeadFilter(tooLate, null), 0, Operations.BATCH)
                     .forEach(mail -> results.remove(mail.id()));
         }
         if (!ids.isEmpty()) {
@@ -240,24 +242,15 @@ public record DeadBatches(
     private Set<UUID> leftOutAmong(OperatorRepository desk, List<UUID> ids) {
         return switch (leftOut) {
             case NONE -> Set.of();
-            case POSSIBLE_ARRIVALS ->
-                desk.problems()
-                        .map(problems -> problems.possibleArrivalsAmongDead(ids))
-                        .orElse(Set.of());
-            case BOUNCED_SINCE_BACKUP ->
-                bouncedAmong(desk, desk.internal().restores().setAsideAmong(ids));
+            case POSSIBLE_ARRIVALS -> desk.problems().possibleArrivalsAmongDead(ids);
+            case BOUNCED_SINCE_BACKUP -> bouncedAmong(desk, desk.restores().setAsideAmong(ids));
         };
     }
 
     private static Set<UUID> bouncedAmong(OperatorRepository desk, Set<UUID> ids) {
         return ids.isEmpty()
                 ? Set.of()
-                : desk
-                        .search(
-                                EmailQuery.of(OperatorRepository.Filter.ANY).among(ids),
-                                new Page.Request(null, ids.size()))
-                        .items()
-                        .stream()
+                : desk.search(EmailQuery.ANY.among(ids), new Page.Request(null, ids.size())).items().stream()
                         .filter(TrackedMail::bounced)
                         .map(TrackedMail::id)
                         .collect(Collectors.toSet());

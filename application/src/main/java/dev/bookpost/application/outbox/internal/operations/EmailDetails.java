@@ -2,9 +2,9 @@ package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryFigures;
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Reads what is known about emails that an operator has already found: their contents, subjects and fate. */
 @NullMarked
-public record EmailDetails(DeskTransactions transactions, Operator operator) {
+public record EmailDetails(OperatorTransactions transactions, Operator operator) {
 
     /**
      * Returns an unfinished email with its contents, in which our own tokens are masked.
@@ -84,7 +84,6 @@ public record EmailDetails(DeskTransactions transactions, Operator operator) {
     private Map<UUID, Delivery> deliveries(List<UUID> ids) {
         return ids.isEmpty()
                 ? Map.of()
-                : transactions.manage(desk ->
-                        desk.deliveries().map(stored -> stored.find(ids)).orElse(Map.of()));
+                : transactions.manage(desk -> desk.deliveries().find(ids));
     }
 }

@@ -1,43 +1,28 @@
 package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.Page;
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.Filter;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
-import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Finds and counts emails. The links in replies are masked unless the operator may read contents. */
 @NullMarked
-public record EmailQueries(DeskTransactions transactions, Operator operator) {
-
-    /** Returns emails in the states, or in any if that is null, newest first. */
-    public Page<TrackedMail> list(@Nullable Set<MailState> states, Filter filter, Page.Request page) {
-        return search(EmailQuery.of(filter).in(states), page);
-    }
+public record EmailQueries(OperatorTransactions transactions, Operator operator) {
 
     /** Returns the matching emails, newest first. */
     public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
-        return search(query, RestoreFilter.ANY, page);
-    }
-
-    /** Also chooses by whether a restore has set an email aside. */
-    public Page<TrackedMail> search(EmailQuery query, RestoreFilter restored, Page.Request page) {
-        return transactions.manage(desk -> desk.search(query, restored, page)).map(this::masked);
+        return transactions.manage(desk -> desk.search(query, page)).map(this::masked);
     }
 
     /** Returns the email without its contents. */
@@ -51,11 +36,11 @@ public record EmailQueries(DeskTransactions transactions, Operator operator) {
 
     /** Returns the id of the oldest email to an address. */
     public Optional<UUID> oldestTo(EmailAddress address) {
-        Filter filter = new Filter(null, List.of(address.value()), null, null);
+        EmailQuery query = EmailQuery.ANY.to(List.of(address.value()));
         Optional<UUID> oldest = Optional.empty();
         String cursor = null;
         do {
-            Page<TrackedMail> page = list(null, filter, new Page.Request(cursor, Operations.BATCH));
+            Page<TrackedMail> page = search(query, new Page.Request(cursor, Operations.BATCH));
             oldest = page.items().isEmpty()
                     ? oldest
                     : Optional.of(page.items().getLast().id());
@@ -66,20 +51,14 @@ public record EmailQueries(DeskTransactions transactions, Operator operator) {
 
     /** Returns the ids of the emails that have this id at their provider. */
     public List<UUID> idsAtProvider(String providerId) {
-        return transactions.manage(desk -> desk.deliveries().stream()
-                .flatMap(stored -> stored.findCodes(providerId).stream())
+        return transactions.manage(desk -> desk.deliveries().findCodes(providerId).stream()
                 .map(TrackingCode::emailId)
                 .toList());
     }
 
     /** Counts the matching emails, up to the limit. */
     public int count(EmailQuery query, int limit) {
-        return count(query, RestoreFilter.ANY, limit);
-    }
-
-    /** Also chooses by whether a restore has set an email aside. */
-    public int count(EmailQuery query, RestoreFilter restored, int limit) {
-        return transactions.manage(desk -> desk.count(query, restored, limit));
+        return transactions.manage(desk -> desk.count(query, limit));
     }
 
     /** Counts up to {@link OperatorRepository#MOST_COUNTED} emails for each tab that an index serves. */
@@ -97,7 +76,7 @@ public record EmailQueries(DeskTransactions transactions, Operator operator) {
 
     /** Limits a query to the emails that exist now. */
     public EmailQuery upToNow(EmailQuery query) {
-        long newest = list(null, Filter.ANY, new Page.Request(null, 1)).items().stream()
+        long newest = search(EmailQuery.ANY, new Page.Request(null, 1)).items().stream()
                 .mapToLong(TrackedMail::seq)
                 .max()
                 .orElse(0);

@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.internal.operations;
 
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository.Candidate;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository.Order;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The emails that match a search and may be open losses. Nothing is locked, so the caller checks the status of each. */
 @NullMarked
-public record LossCandidates(DeskTransactions transactions, EmailQuery query) {
+public record LossCandidates(OperatorTransactions transactions, EmailQuery query) {
 
     private static final int LISTED_AT_ONCE = 20_000;
 
@@ -42,6 +42,6 @@ public record LossCandidates(DeskTransactions transactions, EmailQuery query) {
     }
 
     private List<Candidate> list(EmailQuery which, Order order) {
-        return transactions.manage(desk -> desk.internal().losses().candidates(which, order, LISTED_AT_ONCE));
+        return transactions.manage(desk -> desk.losses().candidates(which, order, LISTED_AT_ONCE));
     }
 }

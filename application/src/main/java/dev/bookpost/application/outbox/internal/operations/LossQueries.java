@@ -1,9 +1,9 @@
 package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.Page;
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds the emails that were lost. The console's counts and lists read the same queries, so each count leads to its emails. */
 @NullMarked
-public record LossQueries(DeskTransactions transactions) {
+public record LossQueries(OperatorTransactions transactions) {
 
     /** How many emails a page examines for the count of the Undelivered tab, while it shows another tab. */
     private static final int MOST_EXAMINED = 100;
@@ -50,7 +50,7 @@ public record LossQueries(DeskTransactions transactions) {
             return new Count(0, true);
         }
         return transactions.manage(desk -> {
-            LossRepository losses = desk.internal().losses();
+            LossRepository losses = desk.losses();
             List<UUID> found = results <= MOST_EXAMINED
                     ? desk.search(query, new Page.Request(null, MOST_EXAMINED)).items().stream()
                             .map(TrackedMail::id)
@@ -73,7 +73,7 @@ public record LossQueries(DeskTransactions transactions) {
     public Map<DeadCause, ResendDeadlines> deadlinesOfDead(Duration retention) {
         return transactions.manage(desk -> {
             Instant now = desk.now();
-            List<LossRepository.DeadEmail> dead = desk.internal().losses().latestDead(OperatorRepository.MOST_COUNTED);
+            List<LossRepository.DeadEmail> dead = desk.losses().latestDead(OperatorRepository.MOST_COUNTED);
             return dead.size() == OperatorRepository.MOST_COUNTED
                     ? Map.of()
                     : dead.stream()
@@ -86,16 +86,14 @@ public record LossQueries(DeskTransactions transactions) {
 
     /** Returns the emails that died after this time, and are still dead. */
     public List<UUID> died(Instant after) {
-        return read(
-                problems -> problems.deadAfter(after).stream()
-                        .map(ProblemRepository.Death::id)
-                        .toList(),
-                List.of());
+        return read(problems -> problems.deadAfter(after).stream()
+                .map(ProblemRepository.Death::id)
+                .toList());
     }
 
     /** Returns the latest restore, if there has been one. */
     public Optional<RestoreRepository.SetAside> latestRestore() {
-        return transactions.manage(desk -> desk.internal().restores().setAside());
+        return transactions.manage(desk -> desk.restores().setAside());
     }
 
     /** Returns the latest restore, if any emails are still set aside. */
@@ -111,13 +109,13 @@ public record LossQueries(DeskTransactions transactions) {
                 .toList();
         return ids.isEmpty()
                 ? Set.of()
-                : transactions.manage(desk -> desk.internal().restores().setAsideAmong(ids));
+                : transactions.manage(desk -> desk.restores().setAsideAmong(ids));
     }
 
     /** Returns those of the dead emails that may have arrived. */
     public Set<UUID> possibleArrivalsAmong(List<TrackedMail> dead) {
         List<UUID> ids = dead.stream().map(TrackedMail::id).toList();
-        return ids.isEmpty() ? Set.of() : read(problems -> problems.possibleArrivalsAmongDead(ids), Set.of());
+        return ids.isEmpty() ? Set.of() : read(problems -> problems.possibleArrivalsAmongDead(ids));
     }
 
     /** Returns why the email cannot be requeued, if it is dead and cannot. */
@@ -127,13 +125,13 @@ public record LossQueries(DeskTransactions transactions) {
 
     /** Returns the emails that expired after this time. Some may still be queued, because no process has ended them yet. */
     public List<UUID> expired(Instant after) {
-        return read(problems -> problems.idsExpiredAfter(after), List.of());
+        return read(problems -> problems.idsExpiredAfter(after));
     }
 
     /** If a restore has paused sending, returns how many of its emails may have been sent and are still queued. */
     public OptionalInt stillQueuedInPauseAfterRestore() {
         return transactions.manage(desk -> {
-            RestoreRepository restores = desk.internal().restores();
+            RestoreRepository restores = desk.restores();
             return restores.isPausedByRestore() ? OptionalInt.of(restores.countStillQueued()) : OptionalInt.empty();
         });
     }
@@ -151,15 +149,15 @@ public record LossQueries(DeskTransactions transactions) {
     public Map<UUID, LossStatus> statusOf(List<UUID> ids) {
         return ids.isEmpty()
                 ? Map.of()
-                : transactions.manage(desk -> desk.internal().losses().statusOf(ids));
+                : transactions.manage(desk -> desk.losses().statusOf(ids));
     }
 
     /** Returns those of the emails whose recipient has a later one with the same reference, which no group keeps in order. */
     public Set<UUID> withLaterOfSameReference(List<EmailOutline> emails) {
-        return transactions.manage(desk -> desk.internal().losses().withLaterOfSameReference(emails));
+        return transactions.manage(desk -> desk.losses().withLaterOfSameReference(emails));
     }
 
-    private <R> R read(Function<ProblemRepository, R> query, R ifUnknown) {
-        return transactions.manage(desk -> desk.problems().map(query).orElse(ifUnknown));
+    private <R> R read(Function<ProblemRepository, R> query) {
+        return transactions.manage(desk -> query.apply(desk.problems()));
     }
 }

@@ -33,20 +33,18 @@ public record LossSummary(
 
     /** Reads the open undelivered emails once, and derives every figure about them from that. */
     public static LossSummary read(Operations operations) {
-        UndeliveredList undelivered = operations
-                .transactions()
-                .manage(desk -> desk.internal().losses().openAfter(Instant.EPOCH, MOST_READ));
+        UndeliveredList undelivered =
+                operations.transactions().manage(desk -> desk.losses().openAfter(Instant.EPOCH, MOST_READ));
         SettledMarks.addIfPossible(operations, undelivered.settledButUnmarked());
         return operations.transactions().manage(desk -> {
             Instant dayStart = desk.now().minus(Headline.PERIOD);
-            return desk.problems()
-                    .map(problems -> new LossSummary(
-                            dayStart,
-                            Losses.since(problems, dayStart, undelivered::after),
-                            OpenLosses.read(problems, undelivered, dayStart),
-                            deadlinesByCause(problems, undelivered),
-                            desk.internal().losses().hasBounces()))
-                    .orElseGet(() -> new LossSummary(dayStart, Losses.NONE, OpenLosses.NONE, Map.of(), false));
+            ProblemRepository problems = desk.problems();
+            return new LossSummary(
+                    dayStart,
+                    Losses.since(problems, dayStart, undelivered::after),
+                    OpenLosses.read(problems, undelivered, dayStart),
+                    deadlinesByCause(problems, undelivered),
+                    desk.losses().hasBounces());
         });
     }
 

@@ -1,9 +1,9 @@
 package dev.bookpost.application.outbox.internal.operations;
 
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param onDiscard is given each email that an action may have discarded
  */
 @NullMarked
-public record Operations(DeskTransactions transactions, Operator operator, Consumer<UUID> onDiscard) {
+public record Operations(OperatorTransactions transactions, Operator operator, Consumer<UUID> onDiscard) {
 
     static final int BATCH = 500;
 
     /** How many emails or actions a page lists, where it shows only the first few. */
     public static final int MOST_SHOWN = 20;
 
-    public Operations(DeskTransactions transactions, Operator operator) {
+    public Operations(OperatorTransactions transactions, Operator operator) {
         this(transactions, operator, id -> {});
     }
 

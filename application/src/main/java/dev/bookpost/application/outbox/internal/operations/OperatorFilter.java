@@ -2,7 +2,6 @@ package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
@@ -67,15 +66,15 @@ public record OperatorFilter(
 
     /** Parses the conditions for a caller that has its own errors, and its own limits for a time. */
     public EmailQuery query(Reader reader, Function<String, Instant> timeParser) {
-        OperatorRepository.Filter filter = new OperatorRepository.Filter(
-                kind,
-                reader.read(
+        return EmailQuery.ANY
+                .ofKind(kind)
+                .to(reader.read(
                         "recipient",
                         recipient,
-                        text -> List.of(canonical(text).orElseThrow(IllegalArgumentException::new))),
-                reader.read("reference", reference, References::toId),
-                reader.read("since", since, timeParser));
-        return EmailQuery.of(filter).enqueuedBefore(reader.read("before", before, timeParser));
+                        text -> List.of(canonical(text).orElseThrow(IllegalArgumentException::new))))
+                .withReference(reader.read("reference", reference, References::toId))
+                .enqueuedSince(reader.read("since", since, timeParser))
+                .enqueuedBefore(reader.read("before", before, timeParser));
     }
 
     /** Whether the email meets every condition. Text that is no address matches no email. */

@@ -2,12 +2,11 @@ package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.DeliveryRepository;
-import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.Filter;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Reads how the outbox as a whole is doing. The answers are the same for every operator, so callers may share them. */
 @NullMarked
-public record OutboxStatus(DeskTransactions transactions) {
+public record OutboxStatus(OperatorTransactions transactions) {
 
     /** Counts the queue exactly. */
     public Stats stats() {
@@ -34,7 +33,7 @@ public record OutboxStatus(DeskTransactions transactions) {
     }
 
     public boolean isPaused() {
-        return transactions.manage(desk -> desk.internal().isPaused());
+        return transactions.manage(desk -> desk.isPaused());
     }
 
     public DelayedEmails delayed() {
@@ -43,15 +42,13 @@ public record OutboxStatus(DeskTransactions transactions) {
 
     /** Returns how far the failure that these statistics show reaches. */
     public Impact impactOf(Stats stats) {
-        return transactions
-                .manage(desk -> desk.problems().map(problems -> Impact.of(stats, problems)))
-                .orElse(Impact.ALL_EMAILS);
+        return transactions.manage(desk -> Impact.of(stats, desk.problems()));
     }
 
     /** Returns the state of the primary provider and then of the fallback, or nothing while no dispatcher runs. */
     public List<ProviderStatus> providers() {
-        return ProviderStatus.combine(transactions.manage(
-                desk -> desk.deliveries().map(DeliveryRepository::reports).orElse(List.of())));
+        return ProviderStatus.combine(
+                transactions.manage(desk -> desk.deliveries().reports()));
     }
 
     /** Returns why the bounce mailbox cannot be read. */
@@ -62,19 +59,17 @@ public record OutboxStatus(DeskTransactions transactions) {
     /** Returns the newest dead emails. */
     public List<TrackedMail> newestDead(int limit) {
         return transactions
-                .manage(desk -> desk.list(Set.of(MailState.DEAD), Filter.ANY, new Page.Request(null, limit)))
+                .manage(desk -> desk.search(EmailQuery.ANY.in(Set.of(MailState.DEAD)), new Page.Request(null, limit)))
                 .items();
     }
 
     /** Returns how many emails of the last 24 hours were captured and are still kept. */
     public int recentCaptures() {
-        return transactions.manage(desk -> desk.captures()
-                .map(stored -> stored.countSince(desk.now().minus(Duration.ofDays(1))))
-                .orElse(0));
+        return transactions.manage(desk -> desk.captures().countSince(desk.now().minus(Duration.ofDays(1))));
     }
 
     /** Returns the default schemas of applications that probably share this outbox by accident. */
     public List<String> conflictingSchemas() {
-        return transactions.manage(desk -> desk.internal().conflictingSchemas());
+        return transactions.manage(desk -> desk.conflictingSchemas());
     }
 }

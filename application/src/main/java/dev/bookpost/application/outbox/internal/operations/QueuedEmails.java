@@ -143,8 +143,7 @@ public record QueuedEmails(
     /** Returns a query for the emails whose lease has ended, if there are any, and one for the waiting emails. */
     private List<EmailQuery> queries() {
         EmailQuery waiting = query.in(Set.of(MailState.PENDING, MailState.PUBLISHED));
-        Set<UUID> abandoned = new HashSet<>(
-                operations.transactions().manage(desk -> desk.internal().withEndedLease()));
+        Set<UUID> abandoned = new HashSet<>(operations.transactions().manage(desk -> desk.findAbandoned()));
         if (query.ids() != null) {
             abandoned.retainAll(query.ids());
         }

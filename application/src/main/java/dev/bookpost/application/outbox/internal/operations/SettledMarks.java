@@ -1,8 +1,7 @@
 package dev.bookpost.application.outbox.internal.operations;
 
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.resend.LossStatus;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * every batch a statement. The next page that reads the loss sets it, or else the hourly cleanup.
  */
 @NullMarked
-public record SettledMarks(DeskTransactions transactions) {
+public record SettledMarks(OperatorTransactions transactions) {
 
     private static final Logger log = LoggerFactory.getLogger(SettledMarks.class);
 
@@ -36,13 +35,13 @@ public record SettledMarks(DeskTransactions transactions) {
     /** Adds every missing mark, unless the thread is interrupted. */
     public void addMissing() {
         BulkCursor cursor = BulkCursor.until(Thread.currentThread()::isInterrupted);
-        new LossCandidates(transactions, EmailQuery.of(OperatorRepository.Filter.ANY))
+        new LossCandidates(transactions, EmailQuery.ANY)
                 .forEach(
                         LossRepository.Order.OLDEST_FIRST,
                         cursor,
                         Operations.BATCH,
-                        ids -> add(settledAmong(transactions.manage(
-                                desk -> desk.internal().losses().statusOf(ids)))));
+                        ids -> add(settledAmong(
+                                transactions.manage(desk -> desk.losses().statusOf(ids)))));
     }
 
     private static List<UUID> settledAmong(Map<UUID, LossStatus> statuses) {
@@ -55,7 +54,7 @@ public record SettledMarks(DeskTransactions transactions) {
     private void add(List<UUID> settled) {
         for (List<UUID> batch : Portions.ofSize(settled, Operations.BATCH)) {
             transactions.manage(desk -> {
-                desk.internal().losses().markSettled(batch);
+                desk.losses().markSettled(batch);
                 return batch;
             });
         }

@@ -2,8 +2,9 @@ package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.application.outbox.internal.removals.RemovalLog;
 import dev.bookpost.domain.Page;
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.LoggedAction;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
@@ -21,12 +22,12 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds and unblocks suppressed addresses. The links in replies are masked unless the operator may read contents. */
 @NullMarked
-public record SuppressedAddresses(DeskTransactions transactions, Operator operator) {
+public record SuppressedAddresses(OperatorTransactions transactions, Operator operator) {
 
     /** Returns those that contain the text, in alphabetical order. */
     public Page<SuppressedAddress> search(String text, Page.Request page) {
         return transactions
-                .manage(desk -> desk.searchSuppressed(text.toLowerCase(Locale.ROOT), page))
+                .manage(desk -> desk.suppressions().search(text.toLowerCase(Locale.ROOT), page))
                 .map(this::masked);
     }
 
@@ -36,7 +37,7 @@ public record SuppressedAddresses(DeskTransactions transactions, Operator operat
                 addresses.stream().filter(address -> !address.isEmpty()).collect(Collectors.toSet());
         return known.isEmpty()
                 ? Map.of()
-                : transactions.manage(desk -> desk.internal().suppressions().among(known)).stream()
+                : transactions.manage(desk -> desk.suppressions().among(known)).stream()
                         .collect(Collectors.toMap(SuppressedAddress::address, this::masked));
     }
 
@@ -48,7 +49,7 @@ public record SuppressedAddresses(DeskTransactions transactions, Operator operat
     /** Returns suppressed addresses in alphabetical order. */
     public Page<Suppression> list(Page.Request page) {
         return transactions
-                .manage(desk -> desk.suppressions(page))
+                .manage(desk -> desk.suppressions().list(page))
                 .map(row -> operator.mayReadContents() ? row : QuotedLinks.mask(row));
     }
 
@@ -57,9 +58,9 @@ public record SuppressedAddresses(DeskTransactions transactions, Operator operat
         operator.requireMayChange();
         Collection<SuppressedAddress> before = among(List.of(address.value())).values();
         boolean wasSuppressed = transactions.manage(desk -> {
-            boolean lifted = desk.liftSuppression(address);
+            boolean lifted = desk.suppressions().liftOne(address.value());
             if (lifted) {
-                desk.logChange(operator.name(), ActionLog.OtherChange.LIFTED.name());
+                desk.log(operator.name(), LoggedAction.LIFTED);
             }
             return lifted;
         });
@@ -71,9 +72,8 @@ public record SuppressedAddresses(DeskTransactions transactions, Operator operat
 
     /** Runs an action on dead emails that can unblock their recipients, and logs those that it has unblocked. */
     <R> R loggingUnblocked(List<UUID> deadIds, Supplier<R> action) {
-        Map<UUID, String> recipients = transactions.manage(desk -> desk.problems()
-                .map(problems -> problems.recipientsOfDead(deadIds))
-                .orElse(Map.of()));
+        Map<UUID, String> recipients =
+                transactions.manage(desk -> desk.problems().recipientsOfDead(deadIds));
         Map<String, SuppressedAddress> before = new HashMap<>(among(recipients.values()));
         R result = action.get();
         before.keySet().removeAll(among(before.keySet()).keySet());

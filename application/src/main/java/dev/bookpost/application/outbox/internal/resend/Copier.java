@@ -49,9 +49,9 @@ record Copier(OperatorRepository desk, ResendRepository store, ServiceEmails ser
         SIDE_COPY
     }
 
-    /** Throws {@link ResendRefusedException} if the store cannot resend at all. */
+    /** Throws {@link ResendRefusedException} if this database user cannot read the kept contents. */
     static Copier open(OperatorRepository desk, ServiceEmails service, MailPreview preview) {
-        ResendRepository store = desk.internal().resends().orElseThrow(ResendRefusal.NOT_KEPT::exception);
+        ResendRepository store = desk.resends();
         ResendRefusal.NO_PRIVILEGE.throwIf(!store.isReadable());
         return new Copier(desk, store, service, preview);
     }
@@ -157,8 +157,7 @@ record Copier(OperatorRepository desk, ResendRepository store, ServiceEmails ser
     }
 
     boolean isOpen(UUID id) {
-        return desk.internal()
-                .losses()
+        return desk.losses()
                 .statusOf(List.of(id))
                 .getOrDefault(id, LossStatus.NONE)
                 .isOpen();

@@ -1,8 +1,8 @@
 package dev.bookpost.application.outbox.internal.resend;
 
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.resend.LoggedAction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -4,10 +4,10 @@ import dev.bookpost.application.outbox.internal.operations.BulkCursor;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.application.outbox.internal.removals.RemovalLog;
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.internal.resend.LoggedAction;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
  * action takes them again.
  */
 @NullMarked
-public record DismissEmailsUseCase(DeskTransactions transactions, Operator operator) {
+public record DismissEmailsUseCase(OperatorTransactions transactions, Operator operator) {
 
     /** Keeps the action's transactions short. */
     private static final int BATCH = 100;
@@ -37,7 +37,7 @@ public record DismissEmailsUseCase(DeskTransactions transactions, Operator opera
 
     /** Dismisses one email, or throws {@link ResendRefusedException}. */
     public void dismiss(UUID id) {
-        EmailQuery query = EmailQuery.of(OperatorRepository.Filter.ANY).among(List.of(id));
+        EmailQuery query = EmailQuery.ANY.among(List.of(id));
         LossReport report = dismissAll(
                 new LossSelection(query, null, LossFilter.ANY, transactions.manage(OperatorRepository::now)),
                 BulkCursor.unlimited());
@@ -61,7 +61,7 @@ public record DismissEmailsUseCase(DeskTransactions transactions, Operator opera
 
     /** The locks make an operator who is resending the same emails either wait, or finish first. */
     private Batch dismiss(OperatorRepository desk, LossSelection selection, List<UUID> ids, UUID entry) {
-        ResendRepository store = desk.internal().resends().orElseThrow();
+        ResendRepository store = desk.resends();
         Set<UUID> locked = store.lock(ids);
         List<LossSelection.Selected> open = selection.matching(desk, ids);
         List<UUID> finished = open.stream()
@@ -69,7 +69,7 @@ public record DismissEmailsUseCase(DeskTransactions transactions, Operator opera
                 .filter(locked::contains)
                 .toList();
         if (!finished.isEmpty()) {
-            desk.internal().losses().dismiss(finished);
+            desk.losses().dismiss(finished);
             store.log(entry, operator.name(), LoggedAction.DISMISSED, finished.size());
         }
         return new Batch(finished, open.size());

@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.internal.resend;
 
 import dev.bookpost.application.outbox.internal.operations.SettledMarks;
-import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.runtime.Batches;
@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /** Deletes kept contents when their time has come, and marks settled losses, in short transactions. */
 @NullMarked
-public record KeptRetention(DeskTransactions transactions, KeepPolicy policy, Duration retention) {
+public record KeptRetention(OperatorTransactions transactions, KeepPolicy policy, Duration retention) {
 
     private static final Logger log = LoggerFactory.getLogger(KeptRetention.class);
 
@@ -27,10 +27,8 @@ public record KeptRetention(DeskTransactions transactions, KeepPolicy policy, Du
         if (sendsEmails && policy.isExplicit()) {
             shorten();
         }
-        Batches.repeatWhile(() -> transactions.manage(desk -> desk.internal()
-                .resends()
-                .filter(kept -> kept.deleteEnded(desk.now().minus(retention), BATCH))
-                .isPresent()));
+        Batches.repeatWhile(() -> transactions.manage(
+                desk -> desk.resends().deleteEnded(desk.now().minus(retention), BATCH)));
         new SettledMarks(transactions).addMissing();
     }
 
@@ -38,10 +36,8 @@ public record KeptRetention(DeskTransactions transactions, KeepPolicy policy, Du
         AtomicInteger emails = new AtomicInteger();
         try {
             Batches.repeatWhile(() -> {
-                ResendRepository.Shortened batch = transactions.manage(desk -> desk.internal()
-                        .resends()
-                        .map(kept -> kept.shorten(policy, BATCH))
-                        .orElse(new ResendRepository.Shortened(0, false)));
+                ResendRepository.Shortened batch =
+                        transactions.manage(desk -> desk.resends().shorten(policy, BATCH));
                 emails.addAndGet(batch.emails());
                 return batch.mayHaveMore();
             });

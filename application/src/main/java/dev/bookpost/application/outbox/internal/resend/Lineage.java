@@ -77,8 +77,7 @@ record Lineage(
         Map<UUID, List<Link>> families =
                 store.linksFrom(withFirsts).stream().collect(Collectors.groupingBy(Link::firstId));
         Map<UUID, TrackedMail> emails = new LinkedHashMap<>();
-        LossSelection.find(desk, EmailQuery.of(OperatorRepository.Filter.ANY), withFirsts)
-                .forEach(email -> emails.put(email.id(), email));
+        LossSelection.find(desk, EmailQuery.ANY, withFirsts).forEach(email -> emails.put(email.id(), email));
         Set<UUID> wanted = Set.copyOf(ids);
         return emails.values().stream()
                 .filter(email -> wanted.contains(email.id()))

@@ -8,9 +8,9 @@ import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.SettledMarks;
 import dev.bookpost.application.outbox.internal.operations.SubjectFilter;
 import dev.bookpost.domain.Page;
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
@@ -54,7 +54,7 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
                 .forEach(LossRepository.Order.NEWEST_FIRST, cursor, READ_AT_ONCE, ids -> {
                     Collection<LossRepository.OutlineWithStatus> read = operations
                             .transactions()
-                            .manage(desk -> desk.internal().losses().outlinesOf(ids))
+                            .manage(desk -> desk.losses().outlinesOf(ids))
                             .values();
                     SettledMarks.addIfPossible(
                             operations,
@@ -75,14 +75,14 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
     }
 
     /** Passes on the emails that may be chosen, in the order of enqueueing. Check each batch with {@link #matching}. */
-    void forEachOldestFirst(DeskTransactions transactions, BulkCursor cursor, int size, Consumer<List<UUID>> work) {
+    void forEachOldestFirst(OperatorTransactions transactions, BulkCursor cursor, int size, Consumer<List<UUID>> work) {
         new LossCandidates(transactions, query).forEach(LossRepository.Order.OLDEST_FIRST, cursor, size, work);
     }
 
     /** Returns those of the emails that are chosen and still open, newest first. */
     List<Selected> matching(OperatorRepository desk, Collection<UUID> ids) {
         Map<UUID, LossRepository.OutlineWithStatus> chosen =
-                new HashMap<>(desk.internal().losses().outlinesOf(ids));
+                new HashMap<>(desk.losses().outlinesOf(ids));
         chosen.values().removeIf(each -> !isChosen(each));
         if (query.ids() != null) {
             chosen.keySet().retainAll(Set.copyOf(query.ids()));

@@ -1,14 +1,14 @@
 package dev.bookpost.application.outbox.internal.resend;
 
-import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Opens the transactions in which emails are resent. */
 @NullMarked
-public interface ResendTransactions extends DeskTransactions {
+public interface ResendTransactions extends OperatorTransactions {
 
     /** Commits when the work returns, and rolls back when it throws. The work may run again after a deadlock. */
     <R> R resending(BiFunction<OperatorRepository, ServiceEmails, R> work);
@@ -19,7 +19,7 @@ public interface ResendTransactions extends DeskTransactions {
     }
 
     /** Returns those of a host that has no bookings. */
-    static ResendTransactions of(DeskTransactions desks) {
+    static ResendTransactions of(OperatorTransactions desks) {
         return new ResendTransactions() {
             @Override
             public <R> R resending(BiFunction<OperatorRepository, ServiceEmails, R> work) {

@@ -1,8 +1,6 @@
 package dev.bookpost.application.outbox.internal.restore;
 
-import dev.bookpost.domain.outbox.DeskTransactions;
-import dev.bookpost.domain.outbox.OutboxStore;
-import dev.bookpost.domain.outbox.internal.desk.StoreFeatures;
+import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
 import dev.bookpost.domain.outbox.internal.restore.RestoreSigns;
@@ -28,7 +26,7 @@ public final class RestoreCheck {
 
     private static final Logger log = LoggerFactory.getLogger(RestoreCheck.class);
 
-    private final Optional<DeskTransactions> desks;
+    private final OperatorTransactions store;
     private final RestoreTransactions recording;
     private final Map<UUID, Instant> ownHeartbeats = new ConcurrentHashMap<>();
 
@@ -39,29 +37,19 @@ public final class RestoreCheck {
     private final AtomicBoolean hasLoggedFailure = new AtomicBoolean();
     private volatile @Nullable Instant restoredAt;
 
-    private RestoreCheck(Optional<DeskTransactions> desks, RestoreTransactions recording) {
-        this.desks = desks;
+    /** Takes the transactions that record a restore. */
+    public RestoreCheck(OperatorTransactions store, RestoreTransactions recording) {
+        this.store = store;
         this.recording = recording;
     }
 
-    /** Returns the check for a store. Only the built-in ones can find a restore. */
-    public static RestoreCheck of(OutboxStore store) {
-        Optional<DeskTransactions> desks = StoreFeatures.of(store).desks();
-        return new RestoreCheck(
-                desks,
-                work -> desks.orElseThrow()
-                        .manage(desk -> work.apply(desk.internal().restores())));
-    }
-
-    /** Takes the transactions that record a restore. */
-    public static RestoreCheck of(OutboxStore store, RestoreTransactions recording) {
-        return new RestoreCheck(StoreFeatures.of(store).desks(), recording);
+    /** Returns a check that records a restore in the store's own transactions. */
+    public static RestoreCheck of(OperatorTransactions store) {
+        return new RestoreCheck(store, work -> store.manage(desk -> work.apply(desk.restores())));
     }
 
     private RestoreSigns readSigns() {
-        return desks.map(
-                        store -> store.manage(desk -> desk.internal().restores().signs()))
-                .orElse(RestoreSigns.NONE);
+        return store.manage(desk -> desk.restores().signs());
     }
 
     /** Returns once no restore is left to record. It throws if the database cannot be read, or the restore cannot be recorded. */

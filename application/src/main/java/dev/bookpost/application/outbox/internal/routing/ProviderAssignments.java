@@ -4,7 +4,6 @@ import dev.bookpost.application.outbox.internal.blame.Decision;
 import dev.bookpost.application.outbox.internal.routing.Route.Availability;
 import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.Attempt;
-import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -66,10 +65,6 @@ public final class ProviderAssignments {
     /** The provider that was asked last, and its answer. */
     private record Placement(Route route, Decision decision) {}
 
-    public static ProviderAssignments none() {
-        return new ProviderAssignments(List.of(), null, new HeldEmails());
-    }
-
     /** Takes the emails as the rules have decided, and returns them with those put back that must wait. */
     public List<Mail> assign(OutboxRepository outbox, List<Mail> decided) {
         Route target = this.target;
@@ -78,24 +73,23 @@ public final class ProviderAssignments {
         if (target == null) {
             return decided;
         }
-        positions = new Positions(outbox.waits().orElse(null), decided);
-        Optional<DeliveryRepository> records =
-                outbox.deliveries().filter(all -> !target.name().isEmpty());
+        positions = new Positions(outbox.waits(), decided);
+        boolean hasRecords = !target.name().isEmpty();
         List<UUID> retried = decided.stream()
                 .filter(mail -> mail.isLeased() && wasAttempted(mail))
                 .map(Mail::id)
                 .toList();
-        Map<UUID, Assignment> stored = retried.isEmpty() || records.isEmpty()
+        Map<UUID, Assignment> stored = retried.isEmpty() || !hasRecords
                 ? Map.of()
-                : records.get().findAssignments(retried);
+                : outbox.deliveries().findAssignments(retried);
         Map<UUID, Assignment> changed = new HashMap<>();
         List<Mail> result = new ArrayList<>();
         for (Mail mail : decided) {
-            Assignment known = records.isEmpty() ? withoutRecord(mail, target) : stored.get(mail.id());
-            result.add(mail.isLeased() ? assign(outbox, mail, target, known, records.isPresent(), changed) : mail);
+            Assignment known = hasRecords ? stored.get(mail.id()) : withoutRecord(mail, target);
+            result.add(mail.isLeased() ? assign(mail, target, known, hasRecords, changed) : mail);
         }
         if (!changed.isEmpty()) {
-            records.orElseThrow().assign(changed);
+            outbox.deliveries().assign(changed);
         }
         return result;
     }
@@ -106,12 +100,7 @@ public final class ProviderAssignments {
     }
 
     private Mail assign(
-            OutboxRepository outbox,
-            Mail mail,
-            Route target,
-            @Nullable Assignment stored,
-            boolean hasRecords,
-            Map<UUID, Assignment> changed) {
+            Mail mail, Route target, @Nullable Assignment stored, boolean hasRecords, Map<UUID, Assignment> changed) {
         if (yieldsToUrgent(mail)) { // before the placement, which could give it a probe's turn
             return mail.with(mail.progress().waitingFor(Duration.ZERO));
         }
@@ -121,7 +110,7 @@ public final class ProviderAssignments {
             if (stored == null && mail.progress().uncertain()) {
                 changed.put(mail.id(), before); // its hour starts now
             }
-            return putBack(mail, wait, outbox.waits().isPresent());
+            return putBack(mail, wait);
         }
         if (yieldsToUrgent(mail)) { // the breakers may have closed during the placement
             return mail.with(mail.progress().waitingFor(Duration.ZERO));
@@ -144,11 +133,10 @@ public final class ProviderAssignments {
         return new Choice(next, isMoved ? before : null, isRepeatDeduplicated(mail, before, route));
     }
 
-    private Mail putBack(Mail mail, Decision.Wait wait, boolean canBeWoken) {
+    private Mail putBack(Mail mail, Decision.Wait wait) {
         marks.put(mail.id(), wait.mark());
         Duration delay = wait.progress().delay();
-        return wait.applyTo(
-                mail, canBeWoken ? held.putBack(wait.mark().party(), wait.isUntried(), mail.readAt(), delay) : delay);
+        return wait.applyTo(mail, held.putBack(wait.mark().party(), wait.isUntried(), mail.readAt(), delay));
     }
 
     /** After a definite failure the key changes, or the provider could answer with that failure again. */

@@ -52,9 +52,7 @@ public final class ContentKeeper {
         }
         boolean isKept = false;
         try {
-            Optional<String> error = outbox.resends()
-                    .map(store -> tryToKeep(store, ids))
-                    .orElse(Optional.of("This store cannot keep contents"));
+            Optional<String> error = tryToKeep(outbox.resends(), ids);
             isKept = error.isEmpty();
             report(error);
         } finally { // a timeout can also end the whole transaction, which the dispatcher then repeats

@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox.internal.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bookpost.application.outbox.internal.FakeProblems;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.OutboxActivity;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class AlertChecksTest {
     private int waiting;
     private int due;
     private Instant lastSent = Instant.EPOCH;
-    private Instant lastDeath;
+    private final List<Instant> deaths = new ArrayList<>();
     private boolean isDatabaseDown;
     private boolean isStalled;
     private Runnable endExpired = () -> {};
@@ -54,7 +54,7 @@ class AlertChecksTest {
                 (self, method, arguments) -> switch (method.getName()) {
                     case "activitySince" -> activitySince((Instant) arguments[0]);
                     case "alerts" -> states;
-                    case "readProblems" -> Optional.empty();
+                    case "readProblems" -> FakeProblems.read(arguments[0], now, deaths);
                     case "delayed" -> DelayedEmails.NONE;
                     default -> List.of();
                 });
@@ -74,7 +74,7 @@ class AlertChecksTest {
             throw new IllegalStateException("Unavailable");
         }
         Stats stats = new Stats(waiting, due, 0, 0, 1, due > 0 ? 1 : 0, false, new Relay(relay, now, lastError), null);
-        return new OutboxActivity(stats, waiting, 0, lastSent.isBefore(since) ? 0 : 1, lastDeath);
+        return new OutboxActivity(stats, waiting, 0, lastSent.isBefore(since) ? 0 : 1);
     }
 
     private void post(String text) throws IOException {
@@ -85,6 +85,11 @@ class AlertChecksTest {
             throw new IllegalStateException("The pager is down");
         }
         alerts.add(second() + " " + text);
+    }
+
+    /** A report waits a few seconds for a loss to be committed, so this one is older than that. */
+    private void addDeath() {
+        deaths.add(now.minusSeconds(10));
     }
 
     private long second() {
@@ -122,7 +127,7 @@ class AlertChecksTest {
         runUntil(4_000);
 
         assertThat(alerts)
-                .map(alert -> alert.replaceFirst(":.*", ""))
+                .map(alert -> alert.replaceFirst(":.*| Since .*", ""))
                 .containsExactly("630 Email sending has stopped", "930 Email sending has recovered.");
         assertThat(checkSeconds).allMatch(second -> second == 0 || (second >= 600 && second <= 930));
     }
@@ -154,21 +159,21 @@ class AlertChecksTest {
     void a_second_death_is_reported_an_hour_after_the_first_without_checks_meanwhile() {
         start(HOUR);
         for (long next : List.of(1_000L, 5_000L)) {
-            lastDeath = now;
+            addDeath();
             checks.onNews();
             runUntil(next);
         }
 
         assertThat(checkSeconds).containsExactly(0L, 1_000L, 3_600L);
         assertThat(alerts)
-                .filteredOn(alert -> alert.contains("Some emails failed"))
+                .filteredOn(alert -> alert.contains("1 email is dead"))
                 .hasSize(2);
     }
 
     @Test
     void checks_go_on_for_a_minute_after_the_channel_has_thrown() {
         start(HOUR);
-        lastDeath = now;
+        addDeath();
         channelFailsUntil = 1;
         assertThatThrownBy(checks::check).hasMessage("The pager is down");
         now = now.plusSeconds(5);
@@ -183,10 +188,10 @@ class AlertChecksTest {
     void a_death_in_another_process_is_reported_at_the_next_poll() {
         start(HOUR);
         runUntil(60);
-        lastDeath = now;
+        addDeath();
         runUntil(4_000);
 
-        assertThat(alerts).singleElement().asString().startsWith("3600 Some emails failed");
+        assertThat(alerts).singleElement().asString().startsWith("3600 ").contains("1 email is dead");
     }
 
     @Test
@@ -230,7 +235,7 @@ class AlertChecksTest {
     void a_test_alert_that_gets_through_ends_the_back_off() {
         start(Duration.ofSeconds(1));
         AlertChannelCheck console = new AlertChannelCheck(this::post, states, () -> now);
-        lastDeath = now;
+        addDeath();
         isChannelRefusing = true;
         runUntil(2_000);
         assertThat(console.failingSince()).contains(START);
@@ -240,7 +245,7 @@ class AlertChecksTest {
         runUntil(2_060);
 
         assertThat(console.failingSince()).isEmpty();
-        assertThat(alerts).last().asString().contains("Some emails failed");
+        assertThat(alerts).last().asString().contains("1 email is dead");
     }
 
     @ParameterizedTest

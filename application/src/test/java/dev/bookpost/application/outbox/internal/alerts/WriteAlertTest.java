@@ -12,9 +12,11 @@ import dev.bookpost.domain.outbox.internal.runtime.WriteFailure;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,6 +37,12 @@ class WriteAlertTest {
     private boolean answersReads = true;
     private final WriteWatch writes = new WriteWatch(
             new OutboxTransactions() {
+                @Override
+                public Optional<HeartbeatReply> renewHeartbeat(
+                        UUID dispatcher, Instant retryAt, Duration extraLifetime) {
+                    return Optional.empty();
+                }
+
                 @Override
                 public <R> R call(Function<OutboxRepository, R> work) {
                     return work.apply(null);

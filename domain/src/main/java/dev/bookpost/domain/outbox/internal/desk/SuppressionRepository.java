@@ -1,5 +1,7 @@
 package dev.bookpost.domain.outbox.internal.desk;
 
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.internal.replies.SuppressedAddress;
 import java.time.Instant;
 import java.util.Collection;
@@ -8,6 +10,15 @@ import java.util.UUID;
 
 /** Explains and unblocks suppressed addresses, inside an open transaction. */
 public interface SuppressionRepository {
+
+    /** Returns the suppressed addresses, in alphabetical order. */
+    Page<Suppression> list(Page.Request page);
+
+    /** Returns the suppressed addresses that contain this text in lower case, in alphabetical order. */
+    Page<SuppressedAddress> search(String text, Page.Request page);
+
+    /** Unblocks one address, and returns whether it was suppressed. */
+    boolean liftOne(String address);
 
     /** Returns those of the addresses that are suppressed. */
     List<SuppressedAddress> among(Collection<String> addresses);

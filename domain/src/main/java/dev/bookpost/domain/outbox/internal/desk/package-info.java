@@ -1,4 +1,4 @@
-/** The ports that only the built-in stores have. Start at {@code InternalDesk}. */
+/** The port for suppressed addresses. */
 @NullMarked
 package dev.bookpost.domain.outbox.internal.desk;
 

@@ -1,6 +1,6 @@
 package dev.bookpost.domain.outbox.internal.health;
 
-import dev.bookpost.domain.outbox.OperatorRepository.Act;
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.ProblemRepository.Death;
 import dev.bookpost.domain.outbox.Reason;
@@ -33,8 +33,6 @@ public record Losses(
         Instant latest,
         int discarded,
         int resent) {
-    public static final Losses NONE = new Losses(List.of(), 0, List.of(), Severity.ROUTINE, Instant.EPOCH, 0, 0);
-
     /** How much attention the losses need. */
     public enum Severity {
         /** There are none, or only a few to bad or full mailboxes and suppressed addresses. */
@@ -78,8 +76,8 @@ public record Losses(
                 ended.undelivered(),
                 queued > 0 ? Severity.SERIOUS : ended.severity(),
                 ended.latest(),
-                problems.countResentOrDiscardedAfter(time, Act.Kind.DISCARDED),
-                problems.countResentOrDiscardedAfter(time, Act.Kind.REQUEUED));
+                problems.countResentOrDiscardedAfter(time, LoggedAction.DISCARDED),
+                problems.countResentOrDiscardedAfter(time, LoggedAction.REQUEUED));
     }
 
     /**

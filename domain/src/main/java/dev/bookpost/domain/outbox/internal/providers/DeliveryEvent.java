@@ -29,18 +29,6 @@ public record DeliveryEvent(
         @Nullable String reason,
         BounceDetails details) {
 
-    /** Returns an event without details. */
-    public DeliveryEvent(
-            Type type,
-            List<TrackingCode> codes,
-            String recipient,
-            @Nullable Instant at,
-            @Nullable String providerId,
-            @Nullable String status,
-            @Nullable String reason) {
-        this(type, codes, recipient, at, providerId, status, reason, BounceDetails.NONE);
-    }
-
     /** What happened. */
     public enum Type {
         /** Anything without a type of its own, such as a delay, an automatic reply or an open. */

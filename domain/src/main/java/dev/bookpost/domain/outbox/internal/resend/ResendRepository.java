@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox.internal.resend;
 
+import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;

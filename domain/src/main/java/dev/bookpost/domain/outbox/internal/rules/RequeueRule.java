@@ -3,13 +3,12 @@ package dev.bookpost.domain.outbox.internal.rules;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
 import dev.bookpost.domain.outbox.OperatorRepository.Objection;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.desk.InternalDesk;
-import dev.bookpost.domain.outbox.internal.restore.RestoreFilter;
 import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import java.time.Instant;
 import java.util.HashMap;
@@ -64,7 +63,7 @@ public final class RequeueRule {
     public static List<DeadMail> judge(
             List<Facts> emails,
             DeadFilter filter,
-            InternalDesk desk,
+            OperatorRepository desk,
             Function<List<UUID>, Set<UUID>> followedOnlyByStopped) {
         List<UUID> followed =
                 emails.stream().filter(Facts::hasLaterEmail).map(Facts::id).toList();
@@ -83,7 +82,7 @@ public final class RequeueRule {
                                 email.expiresAt(),
                                 email.now(),
                                 superseded.contains(email.id()),
-                                email.isSuppressed() && filter.reason() != Reason.NO_SUCH_ADDRESS)))
+                                email.isSuppressed() && filter.query().reason() != Reason.NO_SUCH_ADDRESS)))
                 .toList();
     }
 
@@ -105,7 +104,7 @@ public final class RequeueRule {
         return group != null && group.startsWith(RESENT_GROUP);
     }
 
-    /** Returns the first objection that applies. A store without copies or a limit per recipient needs only this. */
+    /** Returns the first objection that applies. The test kit's outbox, which has no copies or limit per recipient, needs only this. */
     public static Optional<Objection> objection(
             @Nullable Instant expiresAt, Instant now, boolean isSuperseded, boolean isSuppressed) {
         if (expiresAt != null && expiresAt.isBefore(now)) {
@@ -119,7 +118,7 @@ public final class RequeueRule {
 
     /** Returns why the email cannot be requeued, if it is dead and cannot. */
     public static Optional<Objection> objectionTo(OperatorRepository desk, UUID id) {
-        return desk.findDead(new DeadFilter(OperatorRepository.Filter.ANY, List.of(id), null, null), 0, 1).stream()
+        return desk.findDead(new DeadFilter(EmailQuery.ANY.among(List.of(id)), null), 0, 1).stream()
                 .flatMap(dead -> dead.objection().stream())
                 .findAny();
     }
@@ -132,26 +131,23 @@ public final class RequeueRule {
      * @param isPicked whether the operator chose each email
      */
     public static Map<UUID, ActionResult> skippedInBulk(
-            OperatorRepository desk,
-            List<DeadMail> emails,
-            DeadFilter filter,
-            RestoreFilter restored,
-            boolean isPicked) {
+            OperatorRepository desk, List<DeadMail> emails, DeadFilter filter, boolean isPicked) {
+
         Map<UUID, ActionResult> skipped = new HashMap<>();
         emails.forEach(email -> email.objection().ifPresent(why -> skipped.put(email.id(), resultOf(why))));
         if (emails.isEmpty() || isPicked) {
             return skipped;
         }
         List<UUID> ids = emails.stream().map(DeadMail::id).toList();
-        if (filter.reason() != RecipientLimit.REASON) {
+        if (filter.query().reason() != RecipientLimit.REASON) {
             desk.findDead(
-                            new DeadFilter(OperatorRepository.Filter.ANY, ids, RecipientLimit.REASON, null),
+                            new DeadFilter(EmailQuery.ANY.among(ids).withReason(RecipientLimit.REASON), null),
                             0,
                             ids.size())
                     .forEach(email -> skipped.put(email.id(), ActionResult.WRONG_STATE));
         }
-        if (restored == RestoreFilter.ANY) {
-            desk.internal().restores().setAsideAmong(ids).forEach(id -> skipped.put(id, ActionResult.WRONG_STATE));
+        if (filter.query().restored() == EmailQuery.Restored.ANY) {
+            desk.restores().setAsideAmong(ids).forEach(id -> skipped.put(id, ActionResult.WRONG_STATE));
         }
         return skipped;
     }

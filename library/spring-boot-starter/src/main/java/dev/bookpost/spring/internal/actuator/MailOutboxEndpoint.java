@@ -115,9 +115,7 @@ public final class MailOutboxEndpoint {
         filter = given.reference() == null ? filter : filter.reference(given.reference());
         filter = given.kind() == null ? filter : filter.kind(given.kind());
         EmailQuery parsed = given.query();
-        filter = parsed.filter().since() == null
-                ? filter
-                : filter.since(parsed.filter().since());
+        filter = parsed.since() == null ? filter : filter.since(parsed.since());
         return parsed.before() == null ? filter : filter.before(parsed.before());
     }
 

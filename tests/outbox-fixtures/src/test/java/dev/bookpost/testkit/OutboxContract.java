@@ -84,11 +84,11 @@ public abstract class OutboxContract {
         List<Mail> mails = lockDue(10);
         save(mails, leased(lease));
         assertThat(lockDue(10)).isEmpty();
-        assertThat(lockLost()).isEmpty();
+        assertThat(lockAbandoned()).isEmpty();
 
         passTime(MINUTE);
         assertThat(lockDue(10)).isEmpty();
-        assertThat(lockLost().orElseThrow().progress().lease()).isEqualTo(lease);
+        assertThat(lockAbandoned().orElseThrow().progress().lease()).isEqualTo(lease);
     }
 
     @Test
@@ -193,7 +193,8 @@ public abstract class OutboxContract {
         save(lockDue(10), leased(UUID.randomUUID()));
         passTime(MINUTE);
 
-        assertThat(claimConcurrently(tx -> tx.lockLost().stream().toList())).containsExactly("abandoned");
+        assertThat(claimConcurrently(tx -> tx.lockAbandoned().stream().toList()))
+                .containsExactly("abandoned");
     }
 
     @Test
@@ -220,7 +221,7 @@ public abstract class OutboxContract {
                 tx -> tx.lockLeased(ids).containsValue(lease) ? emails : List.of(),
                 ended(MailState.SENT, null));
         assertThat(OverlappingTransactions.run(
-                        settle, claim(tx -> tx.lockLost().stream().toList())))
+                        settle, claim(tx -> tx.lockAbandoned().stream().toList())))
                 .as("changes by the sender and by the process that takes over")
                 .hasSize(1);
     }
@@ -264,8 +265,8 @@ public abstract class OutboxContract {
         return outbox().call(tx -> tx.lockDue(limit));
     }
 
-    protected Optional<Mail> lockLost() {
-        return outbox().call(OutboxRepository::lockLost);
+    protected Optional<Mail> lockAbandoned() {
+        return outbox().call(OutboxRepository::lockAbandoned);
     }
 
     protected List<Mail> lockPublished(List<Mail> mails, UUID lease) {

@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
 import dev.bookpost.testkit.InMemoryOutbox;
 import dev.bookpost.testkit.OutboxContract;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -64,6 +68,11 @@ class OutboxContractTest {
                     getClass().getClassLoader(), new Class<?>[] {OutboxRepository.class}, transaction));
             writes.forEach(Runnable::run);
             return result;
+        }
+
+        @Override
+        public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
+            return Optional.empty();
         }
 
         private Object execute(Method statement, Object[] arguments) {

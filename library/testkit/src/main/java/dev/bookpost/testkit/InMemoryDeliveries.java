@@ -1,0 +1,97 @@
+package dev.bookpost.testkit;
+
+import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.TrackingCode;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** The providers' records of an {@link InMemoryOutbox}. A rollback does not undo them. */
+@NullMarked
+final class InMemoryDeliveries implements DeliveryRepository {
+
+    private final InMemoryOutbox outbox;
+    private final Map<UUID, Assignment> assignments = new HashMap<>();
+    private final Map<UUID, Delivery> deliveries = new HashMap<>();
+    private final Map<UUID, List<ProviderStatus>> reports = new HashMap<>();
+    private final Map<String, Instant> quotas = new HashMap<>();
+
+    InMemoryDeliveries(InMemoryOutbox outbox) {
+        this.outbox = outbox;
+    }
+
+    @Override
+    public Map<UUID, Assignment> findAssignments(Collection<UUID> ids) {
+        return only(ids, assignments);
+    }
+
+    @Override
+    public void assign(Map<UUID, Assignment> changed) {
+        assignments.putAll(changed);
+    }
+
+    @Override
+    public void merge(Map<UUID, Delivery> added) {
+        added.forEach((id, delivery) -> deliveries.merge(id, delivery, InMemoryDeliveries::combine));
+    }
+
+    private static Delivery combine(Delivery old, Delivery added) {
+        return new Delivery(
+                old.provider(),
+                added.providerId() == null ? old.providerId() : added.providerId(),
+                old.deliveredAt() == null ? added.deliveredAt() : old.deliveredAt(),
+                added.failure() == null ? old.failure() : added.failure());
+    }
+
+    @Override
+    public Map<UUID, Delivery> find(Collection<UUID> ids) {
+        return only(ids, deliveries);
+    }
+
+    private static <T> Map<UUID, T> only(Collection<UUID> ids, Map<UUID, T> all) {
+        Map<UUID, T> found = new HashMap<>(all);
+        found.keySet().retainAll(ids);
+        return found;
+    }
+
+    /** Emails in memory have no tracking codes. */
+    @Override
+    public List<TrackingCode> findCodes(String providerId) {
+        return List.of();
+    }
+
+    @Override
+    public Optional<Mail> lockUnfinished(UUID id) {
+        return outbox.unfinished().filter(mail -> mail.id().equals(id)).findFirst();
+    }
+
+    @Override
+    public void report(UUID dispatcher, List<ProviderStatus> providers) {
+        reports.put(dispatcher, providers);
+    }
+
+    @Override
+    public List<ProviderStatus> reports() {
+        return reports.values().stream().flatMap(List::stream).toList();
+    }
+
+    @Override
+    public void reportExhaustedQuota(String provider, Instant at) {
+        quotas.merge(provider, at, (old, added) -> old.isAfter(added) ? old : added);
+    }
+
+    @Override
+    public List<ExhaustedQuota> exhaustedQuotas() {
+        return quotas.entrySet().stream()
+                .map(quota -> new ExhaustedQuota(quota.getKey(), quota.getValue(), outbox.now()))
+                .toList();
+    }
+}
