@@ -148,12 +148,12 @@ final class OutboxCommands {
             print(call(mails -> mails.requeue(SHELL, chosen.id, lift)));
             return;
         }
-        Requeued found = call(mails -> mails.requeue(SHELL, filter, true));
+        Requeued found = call(mails -> mails.requeue(SHELL, filter, true, Integer.MAX_VALUE));
         if (found.skipped() > 0) {
             System.out.printf("%,d skipped: expired, over max-per-recipient, restored from a backup, superseded or to a suppressed address.%n", found.skipped());
         }
         boolean meant = chosen.confirmation.isGiven("Requeue", found.requeued());
-        int done = meant ? call(mails -> mails.requeue(SHELL, filter, false)).requeued() : found.requeued();
+        int done = meant ? call(mails -> mails.requeue(SHELL, filter, false, Integer.MAX_VALUE)).requeued() : found.requeued();
         System.out.printf("%,d of %,d dead emails %s requeued.%n", done, found.matched(), meant ? "were" : "would be");
     }
 
@@ -170,9 +170,9 @@ final class OutboxCommands {
             print(call(mails -> mails.discard(SHELL, chosen.id)));
             return;
         }
-        int found = call(mails -> mails.requeue(SHELL, filter, true)).matched();
+        int found = call(mails -> mails.requeue(SHELL, filter, true, Integer.MAX_VALUE)).matched();
         boolean meant = chosen.confirmation.isGiven("Discard", found);
-        int done = meant ? call(mails -> mails.discard(SHELL, filter)) : found;
+        int done = meant ? call(mails -> mails.discard(SHELL, filter, false, Integer.MAX_VALUE)).discarded() : found;
         System.out.printf("%,d dead emails %s discarded.%n", done, meant ? "were" : "would be");
     }
 

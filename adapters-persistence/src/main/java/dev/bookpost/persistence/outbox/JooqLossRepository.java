@@ -61,7 +61,7 @@ final class JooqLossRepository extends SqlLossRepository {
     }
 
     @Override
-    protected int setSettled(Collection<UUID> ids) {
+    protected int setClosed(Collection<UUID> ids) {
         return db.update(EMAIL_HISTORY)
                         .set(EMAIL_HISTORY.SETTLED, true)
                         .where(EMAIL_HISTORY.ID.in(ids), IS_SKIPPED)

@@ -124,19 +124,10 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
     /** @param skipped those that would be refused one by one */
     public record Requeued(int matched, int requeued, int skipped) {}
 
-    public Requeued requeue(Member actor, DeadFilter filter, boolean dryRun) {
-        return requeue(actor, filter, dryRun, Integer.MAX_VALUE);
-    }
-
     /** Considers at most {@code limit} emails, oldest first. */
     public Requeued requeue(Member actor, DeadFilter filter, boolean dryRun, int limit) {
         BulkResult result = as(actor, operations -> new DeadBatches(filter).requeue(operations, dryRun, limit));
         return new Requeued(result.matched(), result.done(), result.matched() - result.done());
-    }
-
-    /** @return how many mails are gone */
-    public int discard(Member actor, DeadFilter filter) {
-        return discard(actor, filter, false, Integer.MAX_VALUE).discarded();
     }
 
     /** The result of a bulk discard, or what it would be in a dry run. */

@@ -265,7 +265,7 @@ final class DispatchRounds {
 
     private boolean settleAndClaim() {
         lanes.all().forEach(this::releaseBlocked);
-        forgetLost();
+        forgetAbandoned();
         try {
             settleResults();
         } finally {
@@ -441,15 +441,15 @@ final class DispatchRounds {
      * Forgets emails that will never be settled, because an error lost them on the way or their gateway hangs. Their
      * leases have run out, so they are claimed again as abandoned.
      */
-    private void forgetLost() {
-        Set<ClaimedEmail> lost = unsettled().stream()
+    private void forgetAbandoned() {
+        Set<ClaimedEmail> abandoned = unsettled().stream()
                 .filter(email -> !email.lease().lastsAnother(Duration.ZERO))
                 .collect(Collectors.toCollection(HashSet::new));
-        if (!lost.isEmpty()) { // in the order in which an email passes through them
-            inFlight().forEach(lost::remove);
-            results.forEach(result -> lost.remove(result.claim()));
-            settlements.unsettled().forEach(lost::remove);
-            lost.forEach(this::forget);
+        if (!abandoned.isEmpty()) { // in the order in which an email passes through them
+            inFlight().forEach(abandoned::remove);
+            results.forEach(result -> abandoned.remove(result.claim()));
+            settlements.unsettled().forEach(abandoned::remove);
+            abandoned.forEach(this::forget);
         }
         if (!hasUnsettled()) {
             budget.clear();

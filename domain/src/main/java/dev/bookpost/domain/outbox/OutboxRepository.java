@@ -46,7 +46,7 @@ public interface OutboxRepository {
      */
     Optional<Duration> timeUntilNextDue();
 
-    /** Returns a view whose {@link #lockDue} leaves out recipients at these domains. Adapters may ignore the hint. */
+    /** Returns a view whose {@link #lockDue} leaves out recipients at these domains. The test kit's outbox ignores the hint. */
     OutboxRepository skippingDomains(Set<String> domains);
 
     /**

@@ -46,7 +46,7 @@ public interface OutboxStore extends OutboxTransactions, OperatorTransactions {
 
     /** Returns the email, whether or not it is finished. */
     default Optional<TrackedMail> find(UUID id) {
-        return manage(desk -> desk.find(id));
+        return manage(repository -> repository.find(id));
     }
 
     /** Returns all emails with this reference, oldest first. */
@@ -62,7 +62,7 @@ public interface OutboxStore extends OutboxTransactions, OperatorTransactions {
 
     /** Returns the figures for alerts. Emails count as sent from the given time on. */
     default OutboxActivity activitySince(Instant since) {
-        return OutboxActivity.of(manage(desk -> desk.overview(since)));
+        return OutboxActivity.of(manage(repository -> repository.overview(since)));
     }
 
     /**
@@ -71,7 +71,7 @@ public interface OutboxStore extends OutboxTransactions, OperatorTransactions {
      * @return about how many emails that concerned; if it is the limit, there may be more
      */
     default int applyRetention(Duration retention, int limit) {
-        return manage(desk -> desk.forget(desk.now().minus(retention), limit));
+        return manage(repository -> repository.forget(repository.now().minus(retention), limit));
     }
 
     /**
@@ -105,7 +105,7 @@ public interface OutboxStore extends OutboxTransactions, OperatorTransactions {
 
     /** Reads recent problems in one transaction. */
     default <R> R readProblems(Function<ProblemRepository, R> work) {
-        return manage(desk -> work.apply(desk.problems()));
+        return manage(repository -> work.apply(repository.problems()));
     }
 
     /** Returns the storage for captured emails. */

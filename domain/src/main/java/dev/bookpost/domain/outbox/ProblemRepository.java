@@ -50,7 +50,7 @@ public interface ProblemRepository {
 
     /**
      * Returns the {@linkplain LossStatus#isOpen open} undelivered emails whose loss was recorded after this time. It reads only the
-     * newest {@link #MOST_SEARCHED} bounces and complaints that are not marked as settled, and as many finished emails.
+     * newest {@link #MOST_SEARCHED} bounces and complaints that are not marked as closed, and as many finished emails.
      */
     UndeliveredList undeliveredAfter(Instant time);
 

@@ -5,7 +5,6 @@ import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.internal.storage.Envelope;
 import dev.bookpost.domain.outbox.internal.storage.SizeLimits;
-import dev.bookpost.domain.outbox.internal.storage.VersionedContents;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.smtp.outbox.internal.Payloads;
 import java.util.Map;
@@ -22,27 +21,18 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record EmailEncoder(Sending sending, @Nullable AesPayloadCipher cipher) {
 
-    /** 0.4 and later can send these. */
-    private static final int ENVELOPE_VERSION = 3;
-
-    /** 0.5 would give up on an email above its own limits, or run out of memory. */
-    private static final int LARGE_VERSION = 5;
+    /** The version of an application's emails. {@link EncodedEmail} says what it is for. */
+    private static final int VERSION = 5;
 
     EncodedEmail encode(Submission submission, Map<String, String> trace) {
         MessageContent content = withSender(submission.message().content());
         Envelope envelope = submission.envelope().withTrace(trace);
-        boolean isBaseVersion = cipher == null
-                && submission.contentKey() == null
-                && envelope.equals(Envelope.EMPTY)
-                && hasBaseShape(submission.message().recipient().value(), content);
-        int version = isBaseVersion ? VersionedContents.BASE_VERSION : ENVELOPE_VERSION;
         if (isAboveBaseLimits(content)) {
             requireLoadable(content);
-            version = LARGE_VERSION;
         }
         return new EncodedEmail(
                 submission.message(),
-                version,
+                VERSION,
                 () -> cipher == null ? Payloads.write(content) : cipher.encryptMessage(Payloads.write(content)),
                 Payloads.write(envelope),
                 submission.contentKey());
@@ -74,15 +64,6 @@ record EmailEncoder(Sending sending, @Nullable AesPayloadCipher cipher) {
         EmailLimits.require(
                 (cipher == null ? json : json * 4 / 3) <= EmailLimits.SIZES.maxStoredBytes(),
                 "The email's text and attachments are too large together for this heap. Raise -Xmx, or make the email smaller");
-    }
-
-    /** Whether 0.3 can send this. It knows no hosts without a dot, recipients in headers, or inline images. */
-    private static boolean hasBaseShape(String recipient, MessageContent content) {
-        return Stream.of(recipient, content.from())
-                        .allMatch(address -> address == null || address.indexOf('.', address.indexOf('@')) > 0)
-                && content.headers().stream().noneMatch(header -> header.name().equals("To"))
-                && content.attachments().stream()
-                        .noneMatch(file -> MessageContent.isInline(file.name(), content.html()));
     }
 
     /**

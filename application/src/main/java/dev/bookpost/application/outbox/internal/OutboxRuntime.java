@@ -199,7 +199,7 @@ public final class OutboxRuntime implements AutoCloseable {
     }
 
     private List<BusyRecipient> busyRecipients(int emails, Duration period) {
-        return store.manage(desk -> desk.busyRecipients(emails, period));
+        return store.manage(repository -> repository.busyRecipients(emails, period));
     }
 
     private boolean checkIdle() {

@@ -87,9 +87,9 @@ record PeriodicTasks(Running running, OutboxStore store, WorkTracker work, Outbo
         running.everyUntilShutdown(CHECK_PERIOD, alert::isDue, alert::check);
     }
 
-    void alertOnRestores(OperatorTransactions desks, RestoreCheck restores, AlertPoster poster) {
+    void alertOnRestores(OperatorTransactions transactions, RestoreCheck restores, AlertPoster poster) {
         AlertRepository announced = poster.hasChannel() ? store.alerts() : new MemoryAlerts(clock);
-        RestoreAlert alert = new RestoreAlert(desks, restores::restoredAt, announced, poster, clock);
+        RestoreAlert alert = new RestoreAlert(transactions, restores::restoredAt, announced, poster, clock);
         running.every(CHECK_PERIOD, alert::isDue, alert::check);
     }
 }

@@ -359,7 +359,7 @@ class StudioResendTest {
             switch (random.nextInt(3)) {
                 case 0, 1 -> assertThat(resend(OWNER, email).status()).isIn(201, 409);
                 default ->
-                    assertThat(STUDIO.operator.submit("/console/resend", "upTo=" + Long.MAX_VALUE))
+                    assertThat(STUDIO.operator.submit("/console/resend", "before=9999-01-01"))
                             .containsPattern("cop(y was|ies were) queued");
             }
             assertThat(wrongCopies()).as("step " + step).isEmpty();

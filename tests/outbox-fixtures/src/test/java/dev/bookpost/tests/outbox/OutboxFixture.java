@@ -191,7 +191,7 @@ public abstract class OutboxFixture {
     }
 
     protected OperatorRepository.Overview overview() {
-        return newStore().manage(desk -> desk.overview(Instant.EPOCH));
+        return newStore().manage(repository -> repository.overview(Instant.EPOCH));
     }
 
     protected void awaitFlow(MailFlow flow) {

@@ -15,19 +15,19 @@ public final class StoreActions {
 
     /** Stops or resumes claims. */
     public static void setPaused(OutboxStore store, boolean paused) {
-        store.manage(desk -> {
-            desk.setPaused(paused, OPERATOR);
+        store.manage(repository -> {
+            repository.setPaused(paused, OPERATOR);
             return paused;
         });
     }
 
     /** Returns whether the dead email was made due again. */
     public static boolean requeue(OutboxStore store, UUID id) {
-        return store.manage(desk -> RequeueRule.requeue(desk, id, false, OPERATOR)) == ActionResult.DONE;
+        return store.manage(repository -> RequeueRule.requeue(repository, id, false, OPERATOR)) == ActionResult.DONE;
     }
 
     /** Returns whether the address was suppressed. */
     public static boolean liftSuppression(OutboxStore store, EmailAddress address) {
-        return store.manage(desk -> desk.suppressions().liftOne(address.value()));
+        return store.manage(repository -> repository.suppressions().liftOne(address.value()));
     }
 }

@@ -135,7 +135,7 @@ class RunawayLoopTest extends StoreFixture {
 
     private FloodAlert floodAlert(RecipientLimit limit, AlertChannel channel) {
         return new FloodAlert(
-                (emails, period) -> database.store.manage(desk -> desk.busyRecipients(emails, period)),
+                (emails, period) -> database.store.manage(repository -> repository.busyRecipients(emails, period)),
                 limit,
                 database.store.alerts(),
                 new AlertPoster(channel, () -> now),

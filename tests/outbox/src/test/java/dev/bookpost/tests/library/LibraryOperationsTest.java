@@ -170,7 +170,7 @@ class LibraryOperationsTest extends HostApplication {
     }
 
     @Test
-    void only_emails_that_0_3_can_send_keep_its_version() {
+    void emails_with_unusual_addresses_envelopes_and_inline_images_are_sent() {
         commit(welcome(ANN).header("X-Envelope", "\"envelope\": {}").attach("a.png", "image/png", new byte[1]));
         commit(welcome("Ann@mail.example"));
         commit(welcome("ops@mailhub"));
@@ -179,9 +179,6 @@ class LibraryOperationsTest extends HostApplication {
         commit(welcome(ANN).html("<img src=cid:a.png>").attach("a.png", "image/png", new byte[1]));
         commit(OutgoingEmail.to(ANN, "Ann").subject("Hi").text("Hi"));
 
-        assertThat(db.fetch("select version from bookpost.email_outbox order by seq")
-                        .getValues(0, Integer.class))
-                .containsExactly(2, 3, 3, 3, 3, 3, 3);
         assertThat(outbox.sendDue()).isEqualTo(7);
         assertThat(provider.accepted.get(4).sender()).isEmpty();
         assertThat(provider.accepted.get(5).sender()).isEqualTo("hello@shop.example");

@@ -129,7 +129,7 @@ class SpringMessagesTest extends SpringHost {
     }
 
     @Test
-    void only_emails_above_the_limits_of_earlier_releases_are_hidden_from_them() {
+    void large_emails_are_sent() {
         start("bookpost.outbox.dispatch=false").send(mime -> {
             MimeMessageHelper helper = new MimeMessageHelper(mime, true);
             message(ANN).copyTo(new MimeMailMessage(helper));
@@ -137,8 +137,6 @@ class SpringMessagesTest extends SpringHost {
         });
         commit(welcome(ANN).attach("report.pdf", "application/pdf", new byte[5 << 20]));
 
-        assertThat(db.fetchValues("select version::int from bookpost.email_outbox order by seq"))
-                .isEqualTo(List.of(5, 2));
         assertThat(outbox.sendDue()).isEqualTo(2);
     }
 

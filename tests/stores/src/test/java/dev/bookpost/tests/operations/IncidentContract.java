@@ -42,7 +42,7 @@ public abstract class IncidentContract extends StoreFixture {
 
     private List<Suppression> suppressions() {
         return database.store
-                .manage(desk -> desk.suppressions().list(new Page.Request(null, 100)))
+                .manage(repository -> repository.suppressions().list(new Page.Request(null, 100)))
                 .items();
     }
 

@@ -107,7 +107,7 @@ public abstract class LargeConsoleContract extends StoreFixture {
         new LossConsole(console).run("do=dismiss-all");
         reads.set(0);
         console.page("/mails?state=UNDELIVERED&q=" + ANN);
-        assertThat(reads.get()).as("the tab of losses, once they are settled").isBetween(1L, 2_000L);
+        assertThat(reads.get()).as("the tab of losses, once they are closed").isBetween(1L, 2_000L);
     }
 
     @Test
@@ -220,8 +220,8 @@ public abstract class LargeConsoleContract extends StoreFixture {
 
     private long readsOfRetention() {
         reads.set(0);
-        counting(database.store).manage(desk -> {
-            ResendRepository kept = desk.resends();
+        counting(database.store).manage(repository -> {
+            ResendRepository kept = repository.resends();
             return List.of(
                     kept.shorten(KeepPolicy.of(WEEK, WEEK, Set.of()), 500), kept.deleteEnded(Instant.EPOCH, 500));
         });
@@ -278,13 +278,13 @@ public abstract class LargeConsoleContract extends StoreFixture {
             byPage.put(page, reads.get());
         }
         reads.set(0);
-        counting(database.store).manage(desk -> desk.busyRecipients(100, Duration.ofDays(30)));
+        counting(database.store).manage(repository -> repository.busyRecipients(100, Duration.ofDays(30)));
         byPage.put("the flood check", reads.get());
         reads.set(0);
         OutboxStore store = counting(database.store);
         Instant longAgo = Instant.now().minus(Duration.ofDays(30));
-        store.manage(desk -> {
-            ProblemRepository problems = desk.problems();
+        store.manage(repository -> {
+            ProblemRepository problems = repository.problems();
             return List.of(
                     Losses.since(problems, longAgo),
                     problems.delayedAfter(longAgo),
@@ -312,10 +312,10 @@ public abstract class LargeConsoleContract extends StoreFixture {
                     if (!method.getName().equals("manage")) {
                         return method.invoke(store, arguments);
                     }
-                    return store.manage(desk -> {
-                        long before = database.reads(desk);
-                        Object result = ((Function<OperatorRepository, Object>) arguments[0]).apply(desk);
-                        reads.addAndGet(database.reads(desk) - before);
+                    return store.manage(repository -> {
+                        long before = database.reads(repository);
+                        Object result = ((Function<OperatorRepository, Object>) arguments[0]).apply(repository);
+                        reads.addAndGet(database.reads(repository) - before);
                         return result;
                     });
                 });

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Finding emails in the console, and discarding the queued ones that a search has found, on every database. */
-abstract class SearchContract extends DeskContract {
+abstract class SearchContract extends OperatorContract {
     protected final ConsoleClient console = new ConsoleClient(
             () -> OutboxConsole.builder(outbox).showContents(true).timeZone(ZoneOffset.UTC));
 
@@ -45,8 +45,8 @@ abstract class SearchContract extends DeskContract {
     void a_search_takes_a_domain_a_named_address_a_log_line_a_message_id_and_a_reference() {
         UUID id = commit(welcome("ann@corp.example").reference("order:7"));
         UUID other = commit(welcome("ann@mycorp.example"));
-        desk(desk -> {
-            desk.deliveries().merge(Map.of(id, new Delivery("ses", "0100-abc", null, null)));
+        manage(repository -> {
+            repository.deliveries().merge(Map.of(id, new Delivery("ses", "0100-abc", null, null)));
             return id;
         });
 

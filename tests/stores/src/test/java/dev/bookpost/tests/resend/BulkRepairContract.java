@@ -179,11 +179,11 @@ abstract class BulkRepairContract extends OpenLossContract {
     }
 
     @Test
-    void the_desk_does_not_count_a_replaced_copy_as_requeueable() {
+    void the_store_does_not_count_a_replaced_copy_as_requeueable() {
         replacedCopy();
         OperatorRepository.DeadFilter all = new OperatorRepository.DeadFilter(EmailQuery.ANY, null);
 
-        List<OperatorRepository.DeadMail> dead = database.store.manage(desk -> desk.findDead(all, 0, 10));
+        List<OperatorRepository.DeadMail> dead = database.store.manage(repository -> repository.findDead(all, 0, 10));
 
         assertThat(dead)
                 .map(OperatorRepository.DeadMail::objection)
@@ -255,7 +255,7 @@ abstract class BulkRepairContract extends OpenLossContract {
 
     @ParameterizedTest
     @ValueSource(strings = {"resend", "dismiss"})
-    void an_email_that_was_settled_meanwhile_is_left_alone_and_the_page_says_so(String action) {
+    void an_email_that_was_closed_meanwhile_is_left_alone_and_the_page_says_so(String action) {
         UUID resent = bounced(welcome(ANN));
         UUID dismissed = bounced(welcome(ANN));
         UUID erased = bounced(welcome(BOB));
@@ -277,7 +277,7 @@ abstract class BulkRepairContract extends OpenLossContract {
     }
 
     @Test
-    void a_dead_email_that_was_settled_meanwhile_is_counted_after_the_action() {
+    void a_dead_email_that_was_closed_meanwhile_is_counted_after_the_action() {
         UUID id = die(commit(welcome(ANN)));
         String question = losses.ask("do=requeue-all");
 

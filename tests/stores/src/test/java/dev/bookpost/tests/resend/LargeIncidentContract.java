@@ -181,14 +181,6 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
     }
 
     @Test
-    void a_form_without_a_time_limit_does_everything_in_one_request() {
-        addLosses(110);
-        String form = ConsoleClient.hiddenFieldsOf(losses.ask("do=resend-all")).replace("&seconds=10", "");
-
-        assertThat(ConsoleClient.textOf(console.postOnce("/mails", form))).contains("110 copies were queued");
-    }
-
-    @Test
     void many_visitors_share_two_connections_and_the_overviews_figures() throws InterruptedException {
         CountDownLatch mayFinish = new CountDownLatch(1);
         AtomicInteger transactions = new AtomicInteger();

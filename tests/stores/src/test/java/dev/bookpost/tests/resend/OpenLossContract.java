@@ -133,7 +133,7 @@ abstract class OpenLossContract extends ResendAllContract {
     }
 
     @Test
-    void a_serious_loss_keeps_the_headline_amber_until_it_is_settled() {
+    void a_serious_loss_keeps_the_headline_amber_until_it_is_closed() {
         IntStream.range(0, 20).forEach(n -> bounced(welcome(ANN)));
         UUID dead = die(commit(welcome(BOB)));
         database.passTime(Duration.ofHours(25));

@@ -95,7 +95,7 @@ abstract class ResendAllContract extends CopyContract {
         String question = console.page("/resend?kind=receipt&subject=order&q=" + ANN);
         bounced(welcome(ANN).kind("receipt").subject("Order 5"));
 
-        assertThat(List.of("", "upTo=x", "upTo=999999&knid=receipt", "upTo=999999&q=an"))
+        assertThat(List.of("", "before=x", "before=9999-01-01&knid=receipt", "before=9999-01-01&q=an"))
                 .allMatch(form -> console.post("/resend", form).status() == 400);
         confirm(question);
 
@@ -127,7 +127,7 @@ abstract class ResendAllContract extends CopyContract {
         bounce(cancellation);
         assertThat(console.page("/resend?kind=confirmed")).contains("Nothing to resend");
         resendAll("kind=cancelled");
-        console.post("/resend", "upTo=" + Long.MAX_VALUE);
+        console.post("/resend", "before=9999-01-01");
 
         assertThat(deliver()).containsExactly("cancelled");
     }

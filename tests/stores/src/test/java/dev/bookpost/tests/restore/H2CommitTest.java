@@ -91,12 +91,12 @@ class H2CommitTest {
         RestoreCheck secondCheck = new RestoreCheck(second, work -> {
             hasAskedForLock.set(true);
             takeFirstStepOfCommit();
-            return second.manage(desk -> work.apply(desk.restores()));
+            return second.manage(repository -> work.apply(repository.restores()));
         });
 
         try (LogRecorder recorded = new LogRecorder(RestoreCheck.class.getName())) {
-            int setAside = first.manage(desk -> {
-                RestoreRepository restores = desk.restores();
+            int setAside = first.manage(repository -> {
+                RestoreRepository restores = repository.restores();
                 restores.lock();
                 int emails =
                         restores.record(restores.signs().findRestore(Map.of()).orElseThrow());
@@ -124,7 +124,7 @@ class H2CommitTest {
         assertThat(seen).isEqualTo(MailState.SENT);
     }
 
-    private MailState state(OperatorRepository desk) {
-        return desk.find(email).orElseThrow().state();
+    private MailState state(OperatorRepository repository) {
+        return repository.find(email).orElseThrow().state();
     }
 }

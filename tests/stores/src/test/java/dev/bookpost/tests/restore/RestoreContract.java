@@ -199,7 +199,8 @@ public abstract class RestoreContract extends RestoreFixture {
         assertThat(database.store.renewHeartbeat(dispatcher, retryAt, HOUR))
                 .hasValueSatisfying(
                         reply -> assertThat(reply.isMarkedRestored()).isTrue());
-        RestoreSigns signs = database.store.manage(desk -> desk.restores().signs());
+        RestoreSigns signs =
+                database.store.manage(repository -> repository.restores().signs());
         assertThat(signs.heartbeats()).singleElement().satisfies(heartbeat -> {
             assertThat(heartbeat.cameThroughDump()).isFalse();
             assertThat(heartbeat.writtenAt()).isBeforeOrEqualTo(signs.now());

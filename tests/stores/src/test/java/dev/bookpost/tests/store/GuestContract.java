@@ -370,7 +370,7 @@ abstract class GuestContract extends StoreFixture {
             MysqlOutboxStore store = StoreUnderTest.mysqlStore(one, JDBCUtils.dialect(database.url));
             long before = rowsRead(one);
 
-            int dead = store.manage(desk -> desk.count(query.in(Set.of(MailState.DEAD)), 10));
+            int dead = store.manage(repository -> repository.count(query.in(Set.of(MailState.DEAD)), 10));
 
             assertThat(dead).isZero();
             assertThat(rowsRead(one) - before).isLessThan(200);

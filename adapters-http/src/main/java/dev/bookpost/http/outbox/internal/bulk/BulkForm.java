@@ -66,7 +66,7 @@ public record BulkForm(Visit visit, BulkAction action, boolean isPicked) {
         List<String> confirmation = switch (action.tab()) {
             case WAITING -> List.of("upTo", "matched");
             case DEAD -> List.of("before", "matched", LEFT_OUT_COUNT, TAKES_LEFT_OUT);
-            default -> List.of("before", "matched", "upTo", TAKES_LEFT_OUT);
+            default -> List.of("before", "matched", TAKES_LEFT_OUT);
         };
         unknownField(
                         visit,

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BulkProgress {
 
-    /** How long a request works. A form without this field, such as one of 0.10, does everything in one request. */
+    /** How long a request works.  */
     private static final String SECONDS = "seconds";
 
     private static final int MOST_SECONDS = 10;
@@ -46,8 +46,8 @@ final class BulkProgress {
         done = form.confirmed("done");
         skipped = form.confirmed("found") - done;
         given.all("refusals").forEach(this::readRefusal);
-        Integer seconds = given.parse(SECONDS, "fault.unreadable", Integer::valueOf);
-        long allowed = seconds == null ? Long.MAX_VALUE : TimeUnit.SECONDS.toNanos(Math.min(seconds, MOST_SECONDS));
+        int seconds = requireNonNullElse(given.parse(SECONDS, "fault.unreadable", Integer::valueOf), MOST_SECONDS);
+        long allowed = TimeUnit.SECONDS.toNanos(Math.min(seconds, MOST_SECONDS));
         long start = System.nanoTime();
         // With the operator's name in its id, no form can add to someone else's entry of the action log.
         String entry =

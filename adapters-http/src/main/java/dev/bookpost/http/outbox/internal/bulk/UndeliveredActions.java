@@ -156,14 +156,12 @@ public record UndeliveredActions(BulkForm form) {
                         : List.of());
     }
 
-    /** Refuses a request that no confirmation has bounded. The forms of 0.9 have a sequence number instead of a time. */
+    /** Refuses a request that no confirmation has bounded. */
     private EmailQuery confirmedQuery() {
-        Long upTo = form.visit().parameters().parse("upTo", "fault.unreadable", Long::valueOf);
-        if (upTo == null && Search.time(form.visit(), "before") == null) {
+        if (Search.time(form.visit(), "before") == null) {
             throw ConsoleError.invalid("fault.unreadable", "before");
         }
-        EmailQuery query = form.query();
-        return upTo == null ? query : query.between(0, Math.min(upTo, query.upToSeq()));
+        return form.query();
     }
 
     private LossSelection selection(EmailQuery query) {

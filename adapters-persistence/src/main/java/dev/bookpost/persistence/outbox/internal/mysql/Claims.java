@@ -119,12 +119,12 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
     }
 
     Optional<Mail> lockAbandoned() {
-        Condition isLost = Lane.SENDING.hasEmail().and(Lane.IS_DUE);
-        for (Record candidate : candidates(Lane.index(db), isLost)
+        Condition isAbandoned = Lane.SENDING.hasEmail().and(Lane.IS_DUE);
+        for (Record candidate : candidates(Lane.index(db), isAbandoned)
                 .orderBy(EMAIL.BULK, EMAIL.SEQ)
                 .limit(MAX_CANDIDATES)
                 .fetch()) {
-            List<Record> locked = lockAvailable(List.of(candidate), isLost, 1);
+            List<Record> locked = lockAvailable(List.of(candidate), isAbandoned, 1);
             if (!locked.isEmpty()) {
                 return load(locked).stream().findFirst();
             }

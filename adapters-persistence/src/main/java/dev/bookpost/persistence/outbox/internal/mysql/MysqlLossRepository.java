@@ -68,7 +68,7 @@ final class MysqlLossRepository extends SqlLossRepository {
     }
 
     @Override
-    protected int setSettled(Collection<UUID> ids) {
+    protected int setClosed(Collection<UUID> ids) {
         return db.update(Sql.byKey(db, EMAIL))
                         .set(EMAIL.SETTLED, true)
                         .where(EMAIL.ID.in(ids), IS_UNMARKED_SKIP)

@@ -60,10 +60,10 @@ public abstract class SqlLossRepository implements LossRepository {
         links = tables.links();
     }
 
-    /** Selects the email and the type of each bounce or complaint that is not marked as settled, with an index by time. */
+    /** Selects the email and the type of each bounce or complaint that is not marked as closed, with an index by time. */
     protected abstract SelectConditionStep<Record2<UUID, String>> unmarkedBounces();
 
-    /** Selects the skipped emails that are not marked as settled. */
+    /** Selects the skipped emails that are not marked as closed. */
     protected abstract SelectConditionStep<Record1<UUID>> unmarkedSkips();
 
     /** Returns those that were skipped after this time, the latest first. */
@@ -75,17 +75,17 @@ public abstract class SqlLossRepository implements LossRepository {
     protected abstract int markDismissed(Collection<UUID> ids);
 
     /** Marks the skipped ones among the emails, and then the bounces. An erasure locks them in the same order. */
-    protected abstract int setSettled(Collection<UUID> ids);
+    protected abstract int setClosed(Collection<UUID> ids);
 
     @Override
     public void dismiss(Collection<UUID> ids) {
         Savepoints.refuseIfDenied(ResendRefusal.NO_PRIVILEGE_ON_EMAILS, () -> markDismissed(ids));
-        markSettled(ids);
+        markClosed(ids);
     }
 
     @Override
-    public void markSettled(Collection<UUID> ids) {
-        Savepoints.ifPermitted(db, () -> setSettled(ids), 0);
+    public void markClosed(Collection<UUID> ids) {
+        Savepoints.ifPermitted(db, () -> setClosed(ids), 0);
     }
 
     @Override
@@ -107,26 +107,26 @@ public abstract class SqlLossRepository implements LossRepository {
                 .distinct()
                 .toList();
         List<UUID> skipped = skippedAfter(time, ProblemRepository.MOST_SEARCHED);
-        List<UUID> settledButUnmarked = new ArrayList<>();
-        List<UndeliveredEmail> openBounced = firstOpen(bounced, time, limit, settledButUnmarked::add);
-        List<UndeliveredEmail> openSkipped = firstOpen(skipped, time, limit, settledButUnmarked::add);
+        List<UUID> closedButUnmarked = new ArrayList<>();
+        List<UndeliveredEmail> openBounced = firstOpen(bounced, time, limit, closedButUnmarked::add);
+        List<UndeliveredEmail> openSkipped = firstOpen(skipped, time, limit, closedButUnmarked::add);
         return new UndeliveredList(
                 Stream.concat(openBounced.stream(), openSkipped.stream())
                         .distinct()
                         .toList(),
                 Math.max(reports.size(), skipped.size()) == ProblemRepository.MOST_SEARCHED
                         || Math.max(openBounced.size(), openSkipped.size()) == limit,
-                settledButUnmarked);
+                closedButUnmarked);
     }
 
-    private List<UndeliveredEmail> firstOpen(List<UUID> ids, Instant lostAfter, int limit, Consumer<UUID> onSettled) {
+    private List<UndeliveredEmail> firstOpen(List<UUID> ids, Instant lostAfter, int limit, Consumer<UUID> onClosed) {
         List<UndeliveredEmail> open = new ArrayList<>();
         for (int start = 0; start < ids.size() && open.size() < limit; start += IDS_PER_STATEMENT) {
             List<UUID> batch = ids.subList(start, Math.min(start + IDS_PER_STATEMENT, ids.size()));
             Map<UUID, LossStatus> statuses = statusOf(batch);
             batch.stream()
-                    .filter(id -> statuses.getOrDefault(id, LossStatus.NONE).isSettled())
-                    .forEach(onSettled);
+                    .filter(id -> statuses.getOrDefault(id, LossStatus.NONE).isClosed())
+                    .forEach(onClosed);
             batch.stream()
                     .map(id -> statuses.getOrDefault(id, LossStatus.NONE))
                     .filter(LossStatus::isOpen)

@@ -25,20 +25,20 @@ public final class RestoreAlert {
     /** A channel that is added later has no use for an old restore, unless its emails are still waiting. */
     private static final Duration IS_NEWS_FOR = Duration.ofDays(1);
 
-    private final OperatorTransactions desks;
+    private final OperatorTransactions transactions;
     private final Supplier<Optional<Instant>> restoredAt;
     private final AlertLog alertLog;
     private final InstantSource clock;
-    private volatile Optional<Instant> settled = Optional.empty();
+    private volatile Optional<Instant> handled = Optional.empty();
 
     /** Takes what this process knows of the latest restore without asking the database. */
     public RestoreAlert(
-            OperatorTransactions desks,
+            OperatorTransactions transactions,
             Supplier<Optional<Instant>> restoredAt,
             AlertRepository alerts,
             AlertPoster poster,
             InstantSource clock) {
-        this.desks = desks;
+        this.transactions = transactions;
         this.restoredAt = restoredAt;
         this.clock = clock;
         alertLog = new AlertLog(alerts, poster, clock, LoggerFactory.getLogger(RestoreAlert.class));
@@ -46,19 +46,20 @@ public final class RestoreAlert {
 
     /** Whether there is a restore that may not have been announced. It does not block. */
     public boolean isDue() {
-        return !restoredAt.get().equals(settled);
+        return !restoredAt.get().equals(handled);
     }
 
     /** Posts the alert, unless some process has. If it is not delivered, it stays due. */
     public void check() {
         Optional<Instant> known = restoredAt.get();
         alertLog.refresh();
-        boolean isSettled = desks.manage(desk -> read(desk.restores()))
+        boolean isHandled = transactions
+                .manage(repository -> read(repository.restores()))
                 .filter(this::isNews)
                 .map(this::announce)
                 .orElse(true);
-        if (isSettled) {
-            settled = known;
+        if (isHandled) {
+            handled = known;
         }
     }
 

@@ -27,19 +27,19 @@ public record ActionLog(OperatorTransactions transactions, Operator operator) {
     /** Adds an entry in this operator's name. */
     public void add(LoggedAction action) {
         operator.requireMayChange();
-        transactions.manage(desk -> {
-            desk.log(operator.name(), action);
+        transactions.manage(repository -> {
+            repository.log(operator.name(), action);
             return action;
         });
     }
 
     /** Returns the latest entries, newest first. */
     public List<LogEntry> latest() {
-        return transactions.manage(desk -> desk.latestLogEntries(Operations.MOST_SHOWN));
+        return transactions.manage(repository -> repository.latestLogEntries(Operations.MOST_SHOWN));
     }
 
     /** Returns what an operator last did with the email. */
     public Optional<LogEntry> latestAbout(UUID id) {
-        return transactions.manage(desk -> desk.latestLogEntry(id));
+        return transactions.manage(repository -> repository.latestLogEntry(id));
     }
 }

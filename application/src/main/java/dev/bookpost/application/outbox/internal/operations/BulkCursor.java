@@ -60,6 +60,6 @@ public final class BulkCursor {
 
     /** Counts the emails that all requests have changed, including requests whose answer was lost. */
     public int emailsLogged(Operations operations) {
-        return operations.transactions().manage(desk -> desk.emailCountOfLogEntry(logEntry));
+        return operations.transactions().manage(repository -> repository.emailCountOfLogEntry(logEntry));
     }
 }

@@ -32,8 +32,8 @@ public record BulkUnblock(Operations operations, Instant since, Instant upTo) {
     }
 
     private void unblock(List<String> addresses) {
-        RemovalLog.unblocked(operations.transactions().manage(desk -> {
-            SuppressionRepository suppressions = desk.suppressions();
+        RemovalLog.unblocked(operations.transactions().manage(repository -> {
+            SuppressionRepository suppressions = repository.suppressions();
             List<SuppressedAddress> before = suppressions.among(addresses);
             suppressions.lift(addresses);
             return before;
@@ -47,7 +47,7 @@ public record BulkUnblock(Operations operations, Instant since, Instant upTo) {
             String after = batch.isEmpty() ? "" : batch.getLast();
             batch = operations
                     .transactions()
-                    .manage(desk -> desk.suppressions().unblockable(since, upTo, after, Operations.BATCH));
+                    .manage(repository -> repository.suppressions().unblockable(since, upTo, after, Operations.BATCH));
             if (!batch.isEmpty()) {
                 action.accept(batch);
             }

@@ -49,7 +49,7 @@ public record CapturedInbox(Operations operations, MailPreview preview) {
     private Page<CapturedEmail> list(Page.Request page) {
         return operations
                 .transactions()
-                .manage(desk -> preview.readerOf(desk.captures()).map(emails -> emails.list(page)))
+                .manage(repository -> preview.readerOf(repository.captures()).map(emails -> emails.list(page)))
                 .orElseGet(() -> new Page<>(List.of(), null))
                 .map(email -> operations.operator().mayReadContents()
                         ? email
@@ -63,15 +63,15 @@ public record CapturedInbox(Operations operations, MailPreview preview) {
         }
         return operations
                 .transactions()
-                .manage(desk -> preview.readerOf(desk.captures()).flatMap(emails -> emails.read(id)));
+                .manage(repository -> preview.readerOf(repository.captures()).flatMap(emails -> emails.read(id)));
     }
 
     /** Deletes all captured emails. Their history stays. */
     public void clear() {
         operations.operator().requireMayChange();
-        operations.transactions().manage(desk -> {
-            desk.captures().trim(0, 0);
-            desk.log(operations.operator().name(), LoggedAction.CLEARED);
+        operations.transactions().manage(repository -> {
+            repository.captures().trim(0, 0);
+            repository.log(operations.operator().name(), LoggedAction.CLEARED);
             return true;
         });
     }

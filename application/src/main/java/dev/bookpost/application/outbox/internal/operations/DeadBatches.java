@@ -85,8 +85,8 @@ public record DeadBatches(
         }
         UUID act = cursor.logEntry();
         String operator = operations.operator().name();
-        ToIntFunction<List<UUID>> requeue = ids ->
-                loggingUnblocked(operations, ids, () -> operations.change(desk -> desk.requeue(ids, act, operator)));
+        ToIntFunction<List<UUID>> requeue = ids -> loggingUnblocked(
+                operations, ids, () -> operations.change(repository -> repository.requeue(ids, act, operator)));
         return inBatches(operations.transactions(), cursor, limit, true, dryRun ? List::size : requeue);
     }
 
@@ -100,8 +100,9 @@ public record DeadBatches(
         operations.operator().requireMayChange();
         UUID act = cursor.logEntry();
         String operator = operations.operator().name();
-        ToIntFunction<List<UUID>> discard =
-                ids -> operations.control().discard(ids, (desk, portion) -> desk.discardDead(portion, act, operator));
+        ToIntFunction<List<UUID>> discard = ids -> operations
+                .control()
+                .discard(ids, (repository, portion) -> repository.discardDead(portion, act, operator));
         return inBatches(operations.transactions(), cursor, limit, false, dryRun ? List::size : discard);
     }
 
@@ -136,7 +137,7 @@ public record DeadBatches(
                     skipped,
                     () -> operations
                             .transactions()
-                            .manage(desk -> desk.suppressions().liftRefusals(skipped))));
+                            .manage(repository -> repository.suppressions().liftRefusals(skipped))));
         });
         return lifted.get();
     }
@@ -187,8 +188,9 @@ public record DeadBatches(
             boolean dropsSome =
                     subject != null || leftOut != LeftOut.NONE || filter.query().restored() != EmailQuery.Restored.ANY;
             int size = dropsSome ? Operations.BATCH : Math.min(Operations.BATCH, limit - matched);
-            List<DeadMail> batch = transactions.manage(desk -> desk.findDead(candidates(), after, size));
-            SequencedMap<UUID, ActionResult> results = transactions.manage(desk -> judge(desk, batch, requeues));
+            List<DeadMail> batch = transactions.manage(repository -> repository.findDead(candidates(), after, size));
+            SequencedMap<UUID, ActionResult> results =
+                    transactions.manage(repository -> judge(repository, batch, requeues));
             while (results.size() > limit - matched) {
                 results.pollLastEntry();
             }
@@ -211,7 +213,8 @@ public record DeadBatches(
                 filter.deadBefore());
     }
 
-    private SequencedMap<UUID, ActionResult> judge(OperatorRepository desk, List<DeadMail> batch, boolean requeues) {
+    private SequencedMap<UUID, ActionResult> judge(
+            OperatorRepository repository, List<DeadMail> batch, boolean requeues) {
         EmailQuery query = filter.query();
         List<DeadMail> emails =
                 batch.stream().filter(mail -> mail.seq() <= query.upToSeq()).toList();
@@ -219,38 +222,40 @@ public record DeadBatches(
         emails.forEach(mail -> results.put(mail.id(), ActionResult.DONE));
         List<UUID> ids = List.copyOf(results.keySet());
         if (requeues) {
-            results.putAll(RequeueRule.skippedInBulk(desk, emails, filter, isPicked));
+            results.putAll(RequeueRule.skippedInBulk(repository, emails, filter, isPicked));
         }
         if (query.restored() != EmailQuery.Restored.ANY) {
-            Set<UUID> setAside = desk.restores().setAsideAmong(ids);
+            Set<UUID> setAside = repository.restores().setAsideAmong(ids);
             results.keySet().removeIf(id -> !query.restored().matches(setAside.contains(id)));
         }
         if (query.before() != null) {
             EmailQuery tooLate = EmailQuery.ANY.among(ids).enqueuedSince(query.before());
-            desk.findDead(new DeadFilter(tooLate, null), 0, Operations.BATCH)
+            repository
+                    .findDead(new DeadFilter(tooLate, null), 0, Operations.BATCH)
                     .forEach(mail -> results.remove(mail.id()));
         }
         if (!ids.isEmpty()) {
-            results.keySet().removeAll(leftOutAmong(desk, ids));
+            results.keySet().removeAll(leftOutAmong(repository, ids));
         }
         if (subject != null) {
-            results.keySet().retainAll(subject.matching(desk, ids));
+            results.keySet().retainAll(subject.matching(repository, ids));
         }
         return results;
     }
 
-    private Set<UUID> leftOutAmong(OperatorRepository desk, List<UUID> ids) {
+    private Set<UUID> leftOutAmong(OperatorRepository repository, List<UUID> ids) {
         return switch (leftOut) {
             case NONE -> Set.of();
-            case POSSIBLE_ARRIVALS -> desk.problems().possibleArrivalsAmongDead(ids);
-            case BOUNCED_SINCE_BACKUP -> bouncedAmong(desk, desk.restores().setAsideAmong(ids));
+            case POSSIBLE_ARRIVALS -> repository.problems().possibleArrivalsAmongDead(ids);
+            case BOUNCED_SINCE_BACKUP ->
+                bouncedAmong(repository, repository.restores().setAsideAmong(ids));
         };
     }
 
-    private static Set<UUID> bouncedAmong(OperatorRepository desk, Set<UUID> ids) {
+    private static Set<UUID> bouncedAmong(OperatorRepository repository, Set<UUID> ids) {
         return ids.isEmpty()
                 ? Set.of()
-                : desk.search(EmailQuery.ANY.among(ids), new Page.Request(null, ids.size())).items().stream()
+                : repository.search(EmailQuery.ANY.among(ids), new Page.Request(null, ids.size())).items().stream()
                         .filter(TrackedMail::bounced)
                         .map(TrackedMail::id)
                         .collect(Collectors.toSet());

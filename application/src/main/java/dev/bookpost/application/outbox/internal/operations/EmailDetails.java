@@ -26,7 +26,7 @@ public record EmailDetails(OperatorTransactions transactions, Operator operator)
      * @throws Operator.NotPermitted if {@link #hidesContents} is true
      */
     public Optional<Mail> contents(UUID id) {
-        Optional<Mail> mail = transactions.manage(desk -> desk.findUnfinished(id));
+        Optional<Mail> mail = transactions.manage(repository -> repository.findUnfinished(id));
         if (mail.filter(this::isHidden).isPresent()) {
             throw new Operator.NotPermitted();
         }
@@ -37,7 +37,7 @@ public record EmailDetails(OperatorTransactions transactions, Operator operator)
     public boolean hidesContents(UUID id) {
         return !operator.mayReadContents()
                 && transactions
-                        .manage(desk -> desk.findUnfinished(id))
+                        .manage(repository -> repository.findUnfinished(id))
                         .filter(this::isHidden)
                         .isPresent();
     }
@@ -50,8 +50,8 @@ public record EmailDetails(OperatorTransactions transactions, Operator operator)
     public Map<UUID, String> subjects(MailPreview preview, List<TrackedMail> emails) {
         Map<UUID, String> subjects = new HashMap<>();
         transactions
-                .manage(desk ->
-                        desk.subjects(emails.stream().map(TrackedMail::id).toList()))
+                .manage(repository ->
+                        repository.subjects(emails.stream().map(TrackedMail::id).toList()))
                 .forEach((id, stored) ->
                         preview.readKeptSubject(stored).ifPresent(subject -> subjects.put(id, subject)));
         return subjects;
@@ -84,6 +84,6 @@ public record EmailDetails(OperatorTransactions transactions, Operator operator)
     private Map<UUID, Delivery> deliveries(List<UUID> ids) {
         return ids.isEmpty()
                 ? Map.of()
-                : transactions.manage(desk -> desk.deliveries().find(ids));
+                : transactions.manage(repository -> repository.deliveries().find(ids));
     }
 }

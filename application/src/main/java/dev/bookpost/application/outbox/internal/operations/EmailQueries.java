@@ -22,12 +22,12 @@ public record EmailQueries(OperatorTransactions transactions, Operator operator)
 
     /** Returns the matching emails, newest first. */
     public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
-        return transactions.manage(desk -> desk.search(query, page)).map(this::masked);
+        return transactions.manage(repository -> repository.search(query, page)).map(this::masked);
     }
 
     /** Returns the email without its contents. */
     public Optional<TrackedMail> find(UUID id) {
-        return transactions.manage(desk -> desk.find(id)).map(this::masked);
+        return transactions.manage(repository -> repository.find(id)).map(this::masked);
     }
 
     private TrackedMail masked(TrackedMail email) {
@@ -51,24 +51,25 @@ public record EmailQueries(OperatorTransactions transactions, Operator operator)
 
     /** Returns the ids of the emails that have this id at their provider. */
     public List<UUID> idsAtProvider(String providerId) {
-        return transactions.manage(desk -> desk.deliveries().findCodes(providerId).stream()
+        return transactions.manage(repository -> repository.deliveries().findCodes(providerId).stream()
                 .map(TrackingCode::emailId)
                 .toList());
     }
 
     /** Counts the matching emails, up to the limit. */
     public int count(EmailQuery query, int limit) {
-        return transactions.manage(desk -> desk.count(query, limit));
+        return transactions.manage(repository -> repository.count(query, limit));
     }
 
     /** Counts up to {@link OperatorRepository#MOST_COUNTED} emails for each tab that an index serves. */
     public Map<Tab, Integer> countByTab(EmailQuery query) {
-        return transactions.manage(desk -> {
+        return transactions.manage(repository -> {
             Map<Tab, Integer> counts = new EnumMap<>(Tab.class);
             for (Tab tab : EnumSet.range(Tab.ALL, Tab.DEAD)) {
                 // A search without results is the most expensive one, so it is not repeated for each tab.
                 boolean isEmpty = tab != Tab.ALL && counts.getOrDefault(Tab.ALL, 0) == 0;
-                counts.put(tab, isEmpty ? 0 : desk.count(query.in(tab.states()), OperatorRepository.MOST_COUNTED));
+                counts.put(
+                        tab, isEmpty ? 0 : repository.count(query.in(tab.states()), OperatorRepository.MOST_COUNTED));
             }
             return counts;
         });

@@ -42,6 +42,6 @@ public record LossCandidates(OperatorTransactions transactions, EmailQuery query
     }
 
     private List<Candidate> list(EmailQuery which, Order order) {
-        return transactions.manage(desk -> desk.losses().candidates(which, order, LISTED_AT_ONCE));
+        return transactions.manage(repository -> repository.losses().candidates(which, order, LISTED_AT_ONCE));
     }
 }

@@ -49,10 +49,10 @@ public record LossQueries(OperatorTransactions transactions) {
         if (results == 0) {
             return new Count(0, true);
         }
-        return transactions.manage(desk -> {
-            LossRepository losses = desk.losses();
+        return transactions.manage(repository -> {
+            LossRepository losses = repository.losses();
             List<UUID> found = results <= MOST_EXAMINED
-                    ? desk.search(query, new Page.Request(null, MOST_EXAMINED)).items().stream()
+                    ? repository.search(query, new Page.Request(null, MOST_EXAMINED)).items().stream()
                             .map(TrackedMail::id)
                             .toList()
                     : losses.latestCandidates(MOST_EXAMINED + 1);
@@ -65,15 +65,16 @@ public record LossQueries(OperatorTransactions transactions) {
                     .filter(id -> query.ids() == null || query.ids().contains(id))
                     .toList();
             return new Count(
-                    open.isEmpty() ? 0 : desk.count(query.among(open), MOST_EXAMINED), found.size() <= MOST_EXAMINED);
+                    open.isEmpty() ? 0 : repository.count(query.among(open), MOST_EXAMINED),
+                    found.size() <= MOST_EXAMINED);
         });
     }
 
     /** Returns until when dead emails can be requeued, or nothing if there are too many to tell. */
     public Map<DeadCause, ResendDeadlines> deadlinesOfDead(Duration retention) {
-        return transactions.manage(desk -> {
-            Instant now = desk.now();
-            List<LossRepository.DeadEmail> dead = desk.losses().latestDead(OperatorRepository.MOST_COUNTED);
+        return transactions.manage(repository -> {
+            Instant now = repository.now();
+            List<LossRepository.DeadEmail> dead = repository.losses().latestDead(OperatorRepository.MOST_COUNTED);
             return dead.size() == OperatorRepository.MOST_COUNTED
                     ? Map.of()
                     : dead.stream()
@@ -93,7 +94,7 @@ public record LossQueries(OperatorTransactions transactions) {
 
     /** Returns the latest restore, if there has been one. */
     public Optional<RestoreRepository.SetAside> latestRestore() {
-        return transactions.manage(desk -> desk.restores().setAside());
+        return transactions.manage(repository -> repository.restores().setAside());
     }
 
     /** Returns the latest restore, if any emails are still set aside. */
@@ -109,7 +110,7 @@ public record LossQueries(OperatorTransactions transactions) {
                 .toList();
         return ids.isEmpty()
                 ? Set.of()
-                : transactions.manage(desk -> desk.restores().setAsideAmong(ids));
+                : transactions.manage(repository -> repository.restores().setAsideAmong(ids));
     }
 
     /** Returns those of the dead emails that may have arrived. */
@@ -120,7 +121,7 @@ public record LossQueries(OperatorTransactions transactions) {
 
     /** Returns why the email cannot be requeued, if it is dead and cannot. */
     public Optional<OperatorRepository.Objection> objectionToRequeue(UUID id) {
-        return transactions.manage(desk -> RequeueRule.objectionTo(desk, id));
+        return transactions.manage(repository -> RequeueRule.objectionTo(repository, id));
     }
 
     /** Returns the emails that expired after this time. Some may still be queued, because no process has ended them yet. */
@@ -130,16 +131,16 @@ public record LossQueries(OperatorTransactions transactions) {
 
     /** If a restore has paused sending, returns how many of its emails may have been sent and are still queued. */
     public OptionalInt stillQueuedInPauseAfterRestore() {
-        return transactions.manage(desk -> {
-            RestoreRepository restores = desk.restores();
+        return transactions.manage(repository -> {
+            RestoreRepository restores = repository.restores();
             return restores.isPausedByRestore() ? OptionalInt.of(restores.countStillQueued()) : OptionalInt.empty();
         });
     }
 
     /** Returns the outlines of these emails, in the same order. */
     public List<EmailOutline> outlinesOf(List<TrackedMail> emails) {
-        Map<UUID, String> subjects = transactions.manage(
-                desk -> desk.subjects(emails.stream().map(TrackedMail::id).toList()));
+        Map<UUID, String> subjects = transactions.manage(repository ->
+                repository.subjects(emails.stream().map(TrackedMail::id).toList()));
         return emails.stream()
                 .map(email -> EmailOutline.of(email, subjects.get(email.id())))
                 .toList();
@@ -149,15 +150,15 @@ public record LossQueries(OperatorTransactions transactions) {
     public Map<UUID, LossStatus> statusOf(List<UUID> ids) {
         return ids.isEmpty()
                 ? Map.of()
-                : transactions.manage(desk -> desk.losses().statusOf(ids));
+                : transactions.manage(repository -> repository.losses().statusOf(ids));
     }
 
     /** Returns those of the emails whose recipient has a later one with the same reference, which no group keeps in order. */
     public Set<UUID> withLaterOfSameReference(List<EmailOutline> emails) {
-        return transactions.manage(desk -> desk.losses().withLaterOfSameReference(emails));
+        return transactions.manage(repository -> repository.losses().withLaterOfSameReference(emails));
     }
 
     private <R> R read(Function<ProblemRepository, R> query) {
-        return transactions.manage(desk -> query.apply(desk.problems()));
+        return transactions.manage(repository -> query.apply(repository.problems()));
     }
 }

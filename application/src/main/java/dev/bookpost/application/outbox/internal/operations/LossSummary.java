@@ -33,18 +33,19 @@ public record LossSummary(
 
     /** Reads the open undelivered emails once, and derives every figure about them from that. */
     public static LossSummary read(Operations operations) {
-        UndeliveredList undelivered =
-                operations.transactions().manage(desk -> desk.losses().openAfter(Instant.EPOCH, MOST_READ));
-        SettledMarks.addIfPossible(operations, undelivered.settledButUnmarked());
-        return operations.transactions().manage(desk -> {
-            Instant dayStart = desk.now().minus(Headline.PERIOD);
-            ProblemRepository problems = desk.problems();
+        UndeliveredList undelivered = operations
+                .transactions()
+                .manage(repository -> repository.losses().openAfter(Instant.EPOCH, MOST_READ));
+        ClosedMarks.addIfPossible(operations, undelivered.closedButUnmarked());
+        return operations.transactions().manage(repository -> {
+            Instant dayStart = repository.now().minus(Headline.PERIOD);
+            ProblemRepository problems = repository.problems();
             return new LossSummary(
                     dayStart,
                     Losses.since(problems, dayStart, undelivered::after),
                     OpenLosses.read(problems, undelivered, dayStart),
                     deadlinesByCause(problems, undelivered),
-                    desk.losses().hasBounces());
+                    repository.losses().hasBounces());
         });
     }
 

@@ -29,11 +29,11 @@ public record OutboxStatus(OperatorTransactions transactions) {
 
     /** Takes the time from which sent emails are counted. */
     public OperatorRepository.Overview overview(Instant since) {
-        return transactions.manage(desk -> desk.overview(since));
+        return transactions.manage(repository -> repository.overview(since));
     }
 
     public boolean isPaused() {
-        return transactions.manage(desk -> desk.isPaused());
+        return transactions.manage(repository -> repository.isPaused());
     }
 
     public DelayedEmails delayed() {
@@ -42,13 +42,13 @@ public record OutboxStatus(OperatorTransactions transactions) {
 
     /** Returns how far the failure that these statistics show reaches. */
     public Impact impactOf(Stats stats) {
-        return transactions.manage(desk -> Impact.of(stats, desk.problems()));
+        return transactions.manage(repository -> Impact.of(stats, repository.problems()));
     }
 
     /** Returns the state of the primary provider and then of the fallback, or nothing while no dispatcher runs. */
     public List<ProviderStatus> providers() {
         return ProviderStatus.combine(
-                transactions.manage(desk -> desk.deliveries().reports()));
+                transactions.manage(repository -> repository.deliveries().reports()));
     }
 
     /** Returns why the bounce mailbox cannot be read. */
@@ -59,17 +59,19 @@ public record OutboxStatus(OperatorTransactions transactions) {
     /** Returns the newest dead emails. */
     public List<TrackedMail> newestDead(int limit) {
         return transactions
-                .manage(desk -> desk.search(EmailQuery.ANY.in(Set.of(MailState.DEAD)), new Page.Request(null, limit)))
+                .manage(repository ->
+                        repository.search(EmailQuery.ANY.in(Set.of(MailState.DEAD)), new Page.Request(null, limit)))
                 .items();
     }
 
     /** Returns how many emails of the last 24 hours were captured and are still kept. */
     public int recentCaptures() {
-        return transactions.manage(desk -> desk.captures().countSince(desk.now().minus(Duration.ofDays(1))));
+        return transactions.manage(
+                repository -> repository.captures().countSince(repository.now().minus(Duration.ofDays(1))));
     }
 
     /** Returns the default schemas of applications that probably share this outbox by accident. */
     public List<String> conflictingSchemas() {
-        return transactions.manage(desk -> desk.conflictingSchemas());
+        return transactions.manage(repository -> repository.conflictingSchemas());
     }
 }

@@ -18,32 +18,35 @@ public record QueueControl(Operations operations) {
 
     /** Stops or resumes sending in all processes. Resuming also ends every wait for a provider. */
     public void setPaused(boolean paused) {
-        operations.change(desk -> {
-            desk.setPaused(paused, operations.operator().name());
+        operations.change(repository -> {
+            repository.setPaused(paused, operations.operator().name());
             return paused;
         });
     }
 
     /** Retries a dead email. An email that joins its group at the same moment may overtake it. */
     public ActionResult requeue(UUID id, boolean liftsSuppression) {
-        Supplier<ActionResult> requeue = () -> operations.change(desk -> RequeueRule.requeue(
-                desk, id, liftsSuppression, operations.operator().name()));
+        Supplier<ActionResult> requeue = () -> operations.change(repository -> RequeueRule.requeue(
+                repository, id, liftsSuppression, operations.operator().name()));
         return liftsSuppression ? operations.suppressed().loggingUnblocked(List.of(id), requeue) : requeue.get();
     }
 
     /** Whether {@link #discard} would take the email now. */
     public boolean canDiscard(TrackedMail email) {
         return email.state() == MailState.SENDING
-                ? operations.transactions().manage(desk -> desk.findAbandoned()).contains(email.id())
+                ? operations
+                        .transactions()
+                        .manage(repository -> repository.findAbandoned())
+                        .contains(email.id())
                 : email.finishedAt() == null;
     }
 
     /** Ends an email without sending it, unless it is in flight or finished. */
     public ActionResult discard(UUID id) {
-        ActionResult result = operations.change(desk -> RequeueRule.resultOf(
-                desk,
+        ActionResult result = operations.change(repository -> RequeueRule.resultOf(
+                repository,
                 id,
-                desk.discard(
+                repository.discard(
                         List.of(id), UUID.randomUUID(), operations.operator().name())));
         if (result == ActionResult.DONE) {
             RemovalLog.discarded(List.of(id), 1);
@@ -55,8 +58,8 @@ public record QueueControl(Operations operations) {
     /** Discards the emails in as many transactions as their size requires, and returns how many the action took. */
     int discard(List<UUID> ids, ToIntBiFunction<OperatorRepository, List<UUID>> action) {
         int discarded = 0;
-        for (List<UUID> portion : operations.transactions().manage(desk -> desk.inPortions(ids))) {
-            int changed = operations.change(desk -> action.applyAsInt(desk, portion));
+        for (List<UUID> portion : operations.transactions().manage(repository -> repository.inPortions(ids))) {
+            int changed = operations.change(repository -> action.applyAsInt(repository, portion));
             RemovalLog.discarded(portion, changed);
             discarded += changed;
             portion.forEach(operations.onDiscard());

@@ -101,8 +101,8 @@ public record QueuedEmails(
                 .control()
                 .discard(
                         ids,
-                        (desk, portion) ->
-                                desk.discard(portion, act, operations.operator().name()));
+                        (repository, portion) -> repository.discard(
+                                portion, act, operations.operator().name()));
     }
 
     private int size() {
@@ -143,7 +143,7 @@ public record QueuedEmails(
     /** Returns a query for the emails whose lease has ended, if there are any, and one for the waiting emails. */
     private List<EmailQuery> queries() {
         EmailQuery waiting = query.in(Set.of(MailState.PENDING, MailState.PUBLISHED));
-        Set<UUID> abandoned = new HashSet<>(operations.transactions().manage(desk -> desk.findAbandoned()));
+        Set<UUID> abandoned = new HashSet<>(operations.transactions().manage(repository -> repository.findAbandoned()));
         if (query.ids() != null) {
             abandoned.retainAll(query.ids());
         }

@@ -29,8 +29,8 @@ public record SubjectFilter(String foldedText, MailPreview preview) {
     }
 
     /** Returns those of the emails that match. */
-    public Set<UUID> matching(OperatorRepository desk, Collection<UUID> ids) {
-        return desk.subjects(ids).entrySet().stream()
+    public Set<UUID> matching(OperatorRepository repository, Collection<UUID> ids) {
+        return repository.subjects(ids).entrySet().stream()
                 .filter(stored -> matches(stored.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
@@ -47,7 +47,7 @@ public record SubjectFilter(String foldedText, MailPreview preview) {
     /** Returns those of the emails that match, in the same order. */
     public List<TrackedMail> apply(Operations operations, List<TrackedMail> emails) {
         List<UUID> ids = emails.stream().map(TrackedMail::id).toList();
-        Set<UUID> matches = operations.transactions().manage(desk -> matching(desk, ids));
+        Set<UUID> matches = operations.transactions().manage(repository -> matching(repository, ids));
         return emails.stream().filter(email -> matches.contains(email.id())).toList();
     }
 

@@ -27,7 +27,7 @@ public record SuppressedAddresses(OperatorTransactions transactions, Operator op
     /** Returns those that contain the text, in alphabetical order. */
     public Page<SuppressedAddress> search(String text, Page.Request page) {
         return transactions
-                .manage(desk -> desk.suppressions().search(text.toLowerCase(Locale.ROOT), page))
+                .manage(repository -> repository.suppressions().search(text.toLowerCase(Locale.ROOT), page))
                 .map(this::masked);
     }
 
@@ -37,7 +37,7 @@ public record SuppressedAddresses(OperatorTransactions transactions, Operator op
                 addresses.stream().filter(address -> !address.isEmpty()).collect(Collectors.toSet());
         return known.isEmpty()
                 ? Map.of()
-                : transactions.manage(desk -> desk.suppressions().among(known)).stream()
+                : transactions.manage(repository -> repository.suppressions().among(known)).stream()
                         .collect(Collectors.toMap(SuppressedAddress::address, this::masked));
     }
 
@@ -49,7 +49,7 @@ public record SuppressedAddresses(OperatorTransactions transactions, Operator op
     /** Returns suppressed addresses in alphabetical order. */
     public Page<Suppression> list(Page.Request page) {
         return transactions
-                .manage(desk -> desk.suppressions().list(page))
+                .manage(repository -> repository.suppressions().list(page))
                 .map(row -> operator.mayReadContents() ? row : QuotedLinks.mask(row));
     }
 
@@ -57,10 +57,10 @@ public record SuppressedAddresses(OperatorTransactions transactions, Operator op
     public boolean lift(EmailAddress address) {
         operator.requireMayChange();
         Collection<SuppressedAddress> before = among(List.of(address.value())).values();
-        boolean wasSuppressed = transactions.manage(desk -> {
-            boolean lifted = desk.suppressions().liftOne(address.value());
+        boolean wasSuppressed = transactions.manage(repository -> {
+            boolean lifted = repository.suppressions().liftOne(address.value());
             if (lifted) {
-                desk.log(operator.name(), LoggedAction.LIFTED);
+                repository.log(operator.name(), LoggedAction.LIFTED);
             }
             return lifted;
         });
@@ -73,7 +73,7 @@ public record SuppressedAddresses(OperatorTransactions transactions, Operator op
     /** Runs an action on dead emails that can unblock their recipients, and logs those that it has unblocked. */
     <R> R loggingUnblocked(List<UUID> deadIds, Supplier<R> action) {
         Map<UUID, String> recipients =
-                transactions.manage(desk -> desk.problems().recipientsOfDead(deadIds));
+                transactions.manage(repository -> repository.problems().recipientsOfDead(deadIds));
         Map<String, SuppressedAddress> before = new HashMap<>(among(recipients.values()));
         R result = action.get();
         before.keySet().removeAll(among(before.keySet()).keySet());

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks and queues copies, inside one transaction. These rules apply on every path. */
 @NullMarked
-record Copier(OperatorRepository desk, ResendRepository store, ServiceEmails service, MailPreview preview) {
+record Copier(OperatorRepository repository, ResendRepository store, ServiceEmails service, MailPreview preview) {
 
     /** An email that expires within this time cannot afford to wait behind a newsletter. */
     private static final Duration SOON = Duration.ofDays(1);
@@ -50,14 +50,14 @@ record Copier(OperatorRepository desk, ResendRepository store, ServiceEmails ser
     }
 
     /** Throws {@link ResendRefusedException} if this database user cannot read the kept contents. */
-    static Copier open(OperatorRepository desk, ServiceEmails service, MailPreview preview) {
-        ResendRepository store = desk.resends();
+    static Copier open(OperatorRepository repository, ServiceEmails service, MailPreview preview) {
+        ResendRepository store = repository.resends();
         ResendRefusal.NO_PRIVILEGE.throwIf(!store.isReadable());
-        return new Copier(desk, store, service, preview);
+        return new Copier(repository, store, service, preview);
     }
 
     List<Lineage> load(Collection<UUID> ids) {
-        return ids.isEmpty() ? List.of() : Lineage.load(desk, store, ids);
+        return ids.isEmpty() ? List.of() : Lineage.load(repository, store, ids);
     }
 
     Lineage load(UUID id) {
@@ -111,9 +111,10 @@ record Copier(OperatorRepository desk, ResendRepository store, ServiceEmails ser
 
     /** Queues copies of locked emails in this order, and returns their ids. It holds the contents of one at a time. */
     List<UUID> queue(List<Approved> emails, Purpose purpose) {
-        Map<UUID, String> subjects =
-                desk.subjects(emails.stream().map(each -> each.original().id()).toList());
-        Instant now = desk.now(); // the clock that dates the enqueueing, so that no Date header is later than that
+        Map<UUID, String> subjects = repository.subjects(
+                emails.stream().map(each -> each.original().id()).toList());
+        Instant now =
+                repository.now(); // the clock that dates the enqueueing, so that no Date header is later than that
         boolean repairs = purpose != Purpose.SIDE_COPY;
         Map<String, String> groups = new HashMap<>();
         List<Link> links = new ArrayList<>();
@@ -157,7 +158,8 @@ record Copier(OperatorRepository desk, ResendRepository store, ServiceEmails ser
     }
 
     boolean isOpen(UUID id) {
-        return desk.losses()
+        return repository
+                .losses()
                 .statusOf(List.of(id))
                 .getOrDefault(id, LossStatus.NONE)
                 .isOpen();

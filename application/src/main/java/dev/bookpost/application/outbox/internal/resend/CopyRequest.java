@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param address null for the email's own recipient. Another address requires the right to read contents, because it reveals them
  * @param isCorrection whether another address is the recipient's correct one. Otherwise, the copy repairs nothing
  * @param knownCopies how many copies the operator has seen. It is refused if it repeats a newer one, so that a double click queues one
- * @param wasOpen whether the operator saw an open loss. If someone has settled that since, a repair is refused
+ * @param wasOpen whether the operator saw an open loss. If someone has closed that since, a repair is refused
  */
 @NullMarked
 public record CopyRequest(@Nullable EmailAddress address, boolean isCorrection, int knownCopies, boolean wasOpen) {

@@ -51,7 +51,7 @@ public record DismissEmailsUseCase(OperatorTransactions transactions, Operator o
         UUID entry = cursor.logEntry();
         List<LossReport> batches = new ArrayList<>();
         selection.forEachOldestFirst(transactions, cursor, BATCH, ids -> {
-            Batch batch = transactions.manage(desk -> dismiss(desk, selection, ids, entry));
+            Batch batch = transactions.manage(repository -> dismiss(repository, selection, ids, entry));
             RemovalLog.dismissed(batch.dismissed());
             batches.add(reportOf(batch.dismissed().size(), batch.found()));
         });
@@ -60,16 +60,16 @@ public record DismissEmailsUseCase(OperatorTransactions transactions, Operator o
     }
 
     /** The locks make an operator who is resending the same emails either wait, or finish first. */
-    private Batch dismiss(OperatorRepository desk, LossSelection selection, List<UUID> ids, UUID entry) {
-        ResendRepository store = desk.resends();
+    private Batch dismiss(OperatorRepository repository, LossSelection selection, List<UUID> ids, UUID entry) {
+        ResendRepository store = repository.resends();
         Set<UUID> locked = store.lock(ids);
-        List<LossSelection.Selected> open = selection.matching(desk, ids);
+        List<LossSelection.Selected> open = selection.matching(repository, ids);
         List<UUID> finished = open.stream()
                 .map(each -> each.email().id())
                 .filter(locked::contains)
                 .toList();
         if (!finished.isEmpty()) {
-            desk.losses().dismiss(finished);
+            repository.losses().dismiss(finished);
             store.log(entry, operator.name(), LoggedAction.DISMISSED, finished.size());
         }
         return new Batch(finished, open.size());

@@ -1,6 +1,6 @@
 package dev.bookpost.application.outbox.internal.resend;
 
-import dev.bookpost.application.outbox.internal.operations.SettledMarks;
+import dev.bookpost.application.outbox.internal.operations.ClosedMarks;
 import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes kept contents when their time has come, and marks settled losses, in short transactions. */
+/** Deletes kept contents when their time has come, and marks closed losses, in short transactions. */
 @NullMarked
 public record KeptRetention(OperatorTransactions transactions, KeepPolicy policy, Duration retention) {
 
@@ -28,8 +28,8 @@ public record KeptRetention(OperatorTransactions transactions, KeepPolicy policy
             shorten();
         }
         Batches.repeatWhile(() -> transactions.manage(
-                desk -> desk.resends().deleteEnded(desk.now().minus(retention), BATCH)));
-        new SettledMarks(transactions).addMissing();
+                repository -> repository.resends().deleteEnded(repository.now().minus(retention), BATCH)));
+        new ClosedMarks(transactions).addMissing();
     }
 
     private void shorten() {
@@ -37,7 +37,7 @@ public record KeptRetention(OperatorTransactions transactions, KeepPolicy policy
         try {
             Batches.repeatWhile(() -> {
                 ResendRepository.Shortened batch =
-                        transactions.manage(desk -> desk.resends().shorten(policy, BATCH));
+                        transactions.manage(repository -> repository.resends().shorten(policy, BATCH));
                 emails.addAndGet(batch.emails());
                 return batch.mayHaveMore();
             });

@@ -69,7 +69,7 @@ record Lineage(
     }
 
     /** Reads those of the emails that exist, newest first. */
-    static List<Lineage> load(OperatorRepository desk, ResendRepository store, Collection<UUID> ids) {
+    static List<Lineage> load(OperatorRepository repository, ResendRepository store, Collection<UUID> ids) {
         Map<UUID, Link> ownLinks =
                 store.linksOfCopies(ids).stream().collect(Collectors.toMap(Link::copyId, link -> link));
         Set<UUID> withFirsts = new HashSet<>(ids);
@@ -77,7 +77,7 @@ record Lineage(
         Map<UUID, List<Link>> families =
                 store.linksFrom(withFirsts).stream().collect(Collectors.groupingBy(Link::firstId));
         Map<UUID, TrackedMail> emails = new LinkedHashMap<>();
-        LossSelection.find(desk, EmailQuery.ANY, withFirsts).forEach(email -> emails.put(email.id(), email));
+        LossSelection.find(repository, EmailQuery.ANY, withFirsts).forEach(email -> emails.put(email.id(), email));
         Set<UUID> wanted = Set.copyOf(ids);
         return emails.values().stream()
                 .filter(email -> wanted.contains(email.id()))

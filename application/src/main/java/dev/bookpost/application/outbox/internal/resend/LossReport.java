@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What an action on many undelivered emails has done. An email that someone else had settled meanwhile is in neither count.
+ * What an action on many undelivered emails has done. An email that someone else had closed meanwhile is in neither count.
  *
  * @param skipped how many it left open, for each reason
  */

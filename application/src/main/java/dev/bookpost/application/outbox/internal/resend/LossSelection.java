@@ -3,9 +3,9 @@ package dev.bookpost.application.outbox.internal.resend;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.outbox.internal.operations.BulkCursor;
+import dev.bookpost.application.outbox.internal.operations.ClosedMarks;
 import dev.bookpost.application.outbox.internal.operations.LossCandidates;
 import dev.bookpost.application.outbox.internal.operations.Operations;
-import dev.bookpost.application.outbox.internal.operations.SettledMarks;
 import dev.bookpost.application.outbox.internal.operations.SubjectFilter;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailQuery;
@@ -54,12 +54,12 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
                 .forEach(LossRepository.Order.NEWEST_FIRST, cursor, READ_AT_ONCE, ids -> {
                     Collection<LossRepository.OutlineWithStatus> read = operations
                             .transactions()
-                            .manage(desk -> desk.losses().outlinesOf(ids))
+                            .manage(repository -> repository.losses().outlinesOf(ids))
                             .values();
-                    SettledMarks.addIfPossible(
+                    ClosedMarks.addIfPossible(
                             operations,
                             read.stream()
-                                    .filter(each -> each.status().isSettled())
+                                    .filter(each -> each.status().isClosed())
                                     .map(each -> each.email().id())
                                     .toList());
                     List<LossRepository.OutlineWithStatus> batch = read.stream()
@@ -80,14 +80,14 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
     }
 
     /** Returns those of the emails that are chosen and still open, newest first. */
-    List<Selected> matching(OperatorRepository desk, Collection<UUID> ids) {
+    List<Selected> matching(OperatorRepository repository, Collection<UUID> ids) {
         Map<UUID, LossRepository.OutlineWithStatus> chosen =
-                new HashMap<>(desk.losses().outlinesOf(ids));
+                new HashMap<>(repository.losses().outlinesOf(ids));
         chosen.values().removeIf(each -> !isChosen(each));
         if (query.ids() != null) {
             chosen.keySet().retainAll(Set.copyOf(query.ids()));
         }
-        return find(desk, query, chosen.keySet()).stream()
+        return find(repository, query, chosen.keySet()).stream()
                 .map(email -> new Selected(
                         email, requireNonNull(chosen.get(email.id())).status().mayHaveArrived(email)))
                 .toList();
@@ -100,10 +100,11 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
                 && (subject == null || subject.matches(loss.email().keptSubject()));
     }
 
-    static List<TrackedMail> find(OperatorRepository desk, EmailQuery query, Collection<UUID> ids) {
+    static List<TrackedMail> find(OperatorRepository repository, EmailQuery query, Collection<UUID> ids) {
         return ids.isEmpty()
                 ? List.of()
-                : desk.search(query.among(ids), new Page.Request(null, ids.size()))
+                : repository
+                        .search(query.among(ids), new Page.Request(null, ids.size()))
                         .items();
     }
 }

@@ -94,7 +94,7 @@ final class ResendBatch {
     }
 
     private Map<UUID, Selected> selectedAmong(Collection<UUID> ids) {
-        return selection.matching(copier.desk(), ids).stream()
+        return selection.matching(copier.repository(), ids).stream()
                 .collect(Collectors.toMap(each -> each.email().id(), each -> each));
     }
 

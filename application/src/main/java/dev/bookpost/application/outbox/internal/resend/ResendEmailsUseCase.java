@@ -61,8 +61,8 @@ public record ResendEmailsUseCase(
      */
     public Optional<Mail> contents(UUID id) {
         try {
-            Mail email = inTransaction(
-                    copier -> copier.read(copier.desk().find(id).orElseThrow(ResendRefusal.NOT_FOUND::exception)));
+            Mail email = inTransaction(copier ->
+                    copier.read(copier.repository().find(id).orElseThrow(ResendRefusal.NOT_FOUND::exception)));
             if (!operator.mayReadContentsOf(email)) {
                 throw new Operator.NotPermitted();
             }
@@ -115,7 +115,7 @@ public record ResendEmailsUseCase(
             copier.store().discard(replaced);
         }
         copier.store().log(UUID.randomUUID(), operator.name(), action, 1);
-        return new Copied(copier.desk().find(copyId).orElseThrow(), replaced);
+        return new Copied(copier.repository().find(copyId).orElseThrow(), replaced);
     }
 
     /** Whether a copy that the operator has not seen goes to the same address, or makes the same repair. */
@@ -212,6 +212,6 @@ public record ResendEmailsUseCase(
     }
 
     private <R> R inTransaction(Function<Copier, R> work) {
-        return transactions.resending((desk, service) -> work.apply(Copier.open(desk, service, preview)));
+        return transactions.resending((repository, service) -> work.apply(Copier.open(repository, service, preview)));
     }
 }

@@ -94,7 +94,7 @@ public record ResendInfo(
     private static Related related(Copier copier, Lineage lineage) {
         TrackedMail email = lineage.email();
         boolean blocksRequeue = email.state() == MailState.DEAD
-                && RequeueRule.objectionTo(copier.desk(), email.id()).orElse(null)
+                && RequeueRule.objectionTo(copier.repository(), email.id()).orElse(null)
                         == OperatorRepository.Objection.SUPERSEDED;
         List<UUID> copyIds = copier.copiesOf(lineage);
         return new Related(

@@ -15,15 +15,15 @@ public interface ResendTransactions extends OperatorTransactions {
 
     @Override
     default <R> R manage(Function<OperatorRepository, R> work) {
-        return resending((desk, service) -> work.apply(desk));
+        return resending((repository, service) -> work.apply(repository));
     }
 
     /** Returns those of a host that has no bookings. */
-    static ResendTransactions of(OperatorTransactions desks) {
+    static ResendTransactions of(OperatorTransactions transactions) {
         return new ResendTransactions() {
             @Override
             public <R> R resending(BiFunction<OperatorRepository, ServiceEmails, R> work) {
-                return desks.manage(desk -> work.apply(desk, ServiceEmails.REFUSED));
+                return transactions.manage(repository -> work.apply(repository, ServiceEmails.REFUSED));
             }
         };
     }

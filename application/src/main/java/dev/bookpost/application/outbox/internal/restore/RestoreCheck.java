@@ -45,11 +45,11 @@ public final class RestoreCheck {
 
     /** Returns a check that records a restore in the store's own transactions. */
     public static RestoreCheck of(OperatorTransactions store) {
-        return new RestoreCheck(store, work -> store.manage(desk -> work.apply(desk.restores())));
+        return new RestoreCheck(store, work -> store.manage(repository -> work.apply(repository.restores())));
     }
 
     private RestoreSigns readSigns() {
-        return store.manage(desk -> desk.restores().signs());
+        return store.manage(repository -> repository.restores().signs());
     }
 
     /** Returns once no restore is left to record. It throws if the database cannot be read, or the restore cannot be recorded. */

@@ -23,7 +23,7 @@ public record HeartbeatReply(
         @Nullable String otherSchema,
         boolean hasHung) {
 
-    /** Returns the reply of a store that knows nothing else. */
+    /** Returns a reply that has no other news. */
     public static HeartbeatReply of(@Nullable Instant retryAt) {
         return new HeartbeatReply(retryAt, false, null, null, null, false);
     }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The dead and the undelivered emails that nobody has settled yet, however old they are. Both lists have the largest group first.
+ * The dead and the undelivered emails that nobody has closed yet, however old they are. Both lists have the largest group first.
  *
  * @param isCut whether there may be older undelivered emails, which are not counted
  */

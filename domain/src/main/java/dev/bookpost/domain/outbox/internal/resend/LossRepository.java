@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public interface LossRepository {
 
-    /** An email that may be an open loss: it bounced or was skipped, and is not marked as settled. Its status decides. */
+    /** An email that may be an open loss: it bounced or was skipped, and is not marked as closed. Its status decides. */
     record Candidate(UUID id, long seq) {}
 
     /** An email with its status. */
@@ -61,8 +61,8 @@ public interface LossRepository {
     /** Returns the candidates among so many of the latest bounces, and as many skipped emails. An id is repeated for each bounce. */
     List<UUID> latestCandidates(int limit);
 
-    /** Notes that these emails are {@linkplain LossStatus#isSettled settled}, if the database user may. */
-    void markSettled(Collection<UUID> ids);
+    /** Notes that these emails are {@linkplain LossStatus#isClosed closed}, if the database user may. */
+    void markClosed(Collection<UUID> ids);
 
     /** Whether any bounce or complaint is stored. */
     boolean hasBounces();
@@ -76,6 +76,6 @@ public interface LossRepository {
      */
     Set<UUID> withLaterOfSameReference(List<EmailOutline> emails);
 
-    /** Marks finished emails as dismissed, and so as settled. The caller has {@linkplain ResendRepository#lock locked} them. */
+    /** Marks finished emails as dismissed, and so as closed. The caller has {@linkplain ResendRepository#lock locked} them. */
     void dismiss(Collection<UUID> ids);
 }

@@ -63,8 +63,8 @@ public record LossStatus(
         return repair instanceof Repair.Provisional || repair instanceof Repair.Final;
     }
 
-    /** Whether it can never open again, so that a store may {@linkplain LossRepository#markSettled mark} it. */
-    public boolean isSettled() {
+    /** Whether it can never open again, so that a store may {@linkplain LossRepository#markClosed mark} it. */
+    public boolean isClosed() {
         return dismissedAt != null || repair instanceof Repair.Final;
     }
 

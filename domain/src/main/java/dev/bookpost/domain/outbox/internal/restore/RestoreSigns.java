@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record RestoreSigns(
         boolean isMarked, @Nullable Instant restoredAt, Instant now, List<StoredHeartbeat> heartbeats) {
 
-    /** Those of a store that cannot tell. */
+    /** Those for a database user who may not read them. */
     public static final RestoreSigns NONE = new RestoreSigns(false, null, Instant.EPOCH, List.of());
 
     /** A failover takes less, and can lead to a replica whose tables have other identities. */

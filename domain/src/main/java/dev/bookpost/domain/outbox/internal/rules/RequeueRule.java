@@ -63,7 +63,7 @@ public final class RequeueRule {
     public static List<DeadMail> judge(
             List<Facts> emails,
             DeadFilter filter,
-            OperatorRepository desk,
+            OperatorRepository repository,
             Function<List<UUID>, Set<UUID>> followedOnlyByStopped) {
         List<UUID> followed =
                 emails.stream().filter(Facts::hasLaterEmail).map(Facts::id).toList();
@@ -71,9 +71,9 @@ public final class RequeueRule {
         superseded.removeAll(followedOnlyByStopped.apply(followed));
         emails.stream().filter(email -> hasLeftGroup(email.group())).forEach(email -> superseded.add(email.id()));
         superseded.removeAll(setAsideAndNotReplaced(
-                emails.stream().filter(email -> superseded.contains(email.id())).toList(), desk.restores()));
+                emails.stream().filter(email -> superseded.contains(email.id())).toList(), repository.restores()));
         superseded.addAll(
-                desk.losses().repairedAmong(emails.stream().map(Facts::id).toList()));
+                repository.losses().repairedAmong(emails.stream().map(Facts::id).toList()));
         return emails.stream()
                 .map(email -> new DeadMail(
                         email.id(),
@@ -117,8 +117,8 @@ public final class RequeueRule {
     }
 
     /** Returns why the email cannot be requeued, if it is dead and cannot. */
-    public static Optional<Objection> objectionTo(OperatorRepository desk, UUID id) {
-        return desk.findDead(new DeadFilter(EmailQuery.ANY.among(List.of(id)), null), 0, 1).stream()
+    public static Optional<Objection> objectionTo(OperatorRepository repository, UUID id) {
+        return repository.findDead(new DeadFilter(EmailQuery.ANY.among(List.of(id)), null), 0, 1).stream()
                 .flatMap(dead -> dead.objection().stream())
                 .findAny();
     }
@@ -131,7 +131,7 @@ public final class RequeueRule {
      * @param isPicked whether the operator chose each email
      */
     public static Map<UUID, ActionResult> skippedInBulk(
-            OperatorRepository desk, List<DeadMail> emails, DeadFilter filter, boolean isPicked) {
+            OperatorRepository repository, List<DeadMail> emails, DeadFilter filter, boolean isPicked) {
 
         Map<UUID, ActionResult> skipped = new HashMap<>();
         emails.forEach(email -> email.objection().ifPresent(why -> skipped.put(email.id(), resultOf(why))));
@@ -140,14 +140,15 @@ public final class RequeueRule {
         }
         List<UUID> ids = emails.stream().map(DeadMail::id).toList();
         if (filter.query().reason() != RecipientLimit.REASON) {
-            desk.findDead(
+            repository
+                    .findDead(
                             new DeadFilter(EmailQuery.ANY.among(ids).withReason(RecipientLimit.REASON), null),
                             0,
                             ids.size())
                     .forEach(email -> skipped.put(email.id(), ActionResult.WRONG_STATE));
         }
         if (filter.query().restored() == EmailQuery.Restored.ANY) {
-            desk.restores().setAsideAmong(ids).forEach(id -> skipped.put(id, ActionResult.WRONG_STATE));
+            repository.restores().setAsideAmong(ids).forEach(id -> skipped.put(id, ActionResult.WRONG_STATE));
         }
         return skipped;
     }
@@ -157,19 +158,21 @@ public final class RequeueRule {
      *
      * @param liftsSuppression whether the operator has confirmed that the address exists
      */
-    public static ActionResult requeue(OperatorRepository desk, UUID id, boolean liftsSuppression, String operator) {
-        return objectionTo(desk, id)
+    public static ActionResult requeue(
+            OperatorRepository repository, UUID id, boolean liftsSuppression, String operator) {
+        return objectionTo(repository, id)
                 .filter(objection -> !(objection == Objection.SUPPRESSED && liftsSuppression))
                 .map(RequeueRule::resultOf)
-                .orElseGet(() -> resultOf(desk, id, desk.requeue(List.of(id), UUID.randomUUID(), operator)));
+                .orElseGet(
+                        () -> resultOf(repository, id, repository.requeue(List.of(id), UUID.randomUUID(), operator)));
     }
 
     /** Takes how many emails an action on this one has changed. */
-    public static ActionResult resultOf(OperatorRepository desk, UUID id, int changed) {
+    public static ActionResult resultOf(OperatorRepository repository, UUID id, int changed) {
         if (changed > 0) {
             return ActionResult.DONE;
         }
-        return desk.find(id).isPresent() ? ActionResult.WRONG_STATE : ActionResult.NOT_FOUND;
+        return repository.find(id).isPresent() ? ActionResult.WRONG_STATE : ActionResult.NOT_FOUND;
     }
 
     private static ActionResult resultOf(Objection objection) {

@@ -8,7 +8,7 @@ public record SizeLimits(long heapBytes) {
 
     public static final int MIB = 1024 * 1024;
 
-    /** Every heap allows a complete message of this size, and so does every earlier release. */
+    /** Every heap allows a complete message of this size. */
     public static final int BASE_MESSAGE_BYTES = 8 * MIB;
 
     /** The same for the attachments of an email that the outbox composes. */

@@ -46,14 +46,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What operators see and do, on every database, also while dispatchers work on the same emails. */
-abstract class DeskContract extends StoreFixture {
+abstract class OperatorContract extends StoreFixture {
 
     protected static final String BOB = "bob@mail.example";
     static final Set<MailState> ANY_STATE = EnumSet.allOf(MailState.class);
     private static final String OPERATOR = "운영자";
     private static final DeadFilter ANY_DEAD = new DeadFilter(EmailQuery.ANY, null);
 
-    <R> R desk(Function<OperatorRepository, R> work) {
+    <R> R manage(Function<OperatorRepository, R> work) {
         return database.store.manage(work);
     }
 
@@ -82,8 +82,8 @@ abstract class DeskContract extends StoreFixture {
     void an_email_that_someone_requeues_is_not_discarded_with_the_dead_ones() {
         UUID id = dead(welcome(ANN), Reason.REFUSED, "no");
 
-        CompletableFuture<BulkResult> discarded = desk(desk -> {
-            desk.requeue(List.of(id), UUID.randomUUID(), OPERATOR);
+        CompletableFuture<BulkResult> discarded = manage(repository -> {
+            repository.requeue(List.of(id), UUID.randomUUID(), OPERATOR);
             CompletableFuture<BulkResult> waiting =
                     CompletableFuture.supplyAsync(() -> new DeadBatches(ANY_DEAD).discard(operations(), false, 10));
             Eventually.until(database::hasLockWait);
@@ -98,8 +98,8 @@ abstract class DeskContract extends StoreFixture {
     void two_operators_requeue_an_email_once() {
         List<UUID> dead = List.of(dead(welcome(ANN), Reason.REFUSED, "no"));
 
-        int first = desk(desk -> desk.requeue(dead, UUID.randomUUID(), BOB));
-        int second = desk(desk -> desk.requeue(dead, UUID.randomUUID(), OPERATOR));
+        int first = manage(repository -> repository.requeue(dead, UUID.randomUUID(), BOB));
+        int second = manage(repository -> repository.requeue(dead, UUID.randomUUID(), OPERATOR));
 
         assertThat(List.of(first, second)).containsExactly(1, 0);
         assertThat(operations().log().latestAbout(dead.getFirst()))
@@ -195,7 +195,7 @@ abstract class DeskContract extends StoreFixture {
         assertThat(overview.lastHour().stream().mapToInt(Minute::waiting).sum()).isOne();
         assertThat(overview.lastHour())
                 .allMatch(minute -> minute.at().toEpochMilli() % 60_000 == 0
-                        && !minute.at().isAfter(desk(OperatorRepository::now)));
+                        && !minute.at().isAfter(manage(OperatorRepository::now)));
         assertThat(overview.dead())
                 .extracting(DeadGroup::reason, DeadGroup::mails, DeadGroup::reply)
                 .containsExactly(tuple(Reason.REFUSED, 3, "550 no"), tuple(Reason.LOST, 1, "lost"));
@@ -306,9 +306,9 @@ abstract class DeskContract extends StoreFixture {
         List<UUID> dead =
                 List.of(dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "no"), dead(welcome(ANN), Reason.REFUSED, "no"));
 
-        desk(desk -> {
-            desk.requeue(dead.subList(0, 1), UUID.randomUUID(), OPERATOR);
-            desk.discardDead(dead.subList(1, 2), UUID.randomUUID(), OPERATOR);
+        manage(repository -> {
+            repository.requeue(dead.subList(0, 1), UUID.randomUUID(), OPERATOR);
+            repository.discardDead(dead.subList(1, 2), UUID.randomUUID(), OPERATOR);
             return assertThat(CompletableFuture.supplyAsync(() -> commit(welcome(ANN))))
                     .succeedsWithin(Duration.ofSeconds(20));
         });

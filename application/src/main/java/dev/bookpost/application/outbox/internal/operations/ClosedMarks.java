@@ -17,18 +17,18 @@ import org.slf4j.LoggerFactory;
  * every batch a statement. The next page that reads the loss sets it, or else the hourly cleanup.
  */
 @NullMarked
-public record SettledMarks(OperatorTransactions transactions) {
+public record ClosedMarks(OperatorTransactions transactions) {
 
-    private static final Logger log = LoggerFactory.getLogger(SettledMarks.class);
+    private static final Logger log = LoggerFactory.getLogger(ClosedMarks.class);
 
-    /** Marks settled losses that a page has read. The page must also work if the database cannot be written. */
-    public static void addIfPossible(Operations operations, List<UUID> settled) {
+    /** Marks closed losses that a page has read. The page must also work if the database cannot be written. */
+    public static void addIfPossible(Operations operations, List<UUID> closed) {
         try {
             if (operations.operator().mayChange()) {
-                new SettledMarks(operations.transactions()).add(settled);
+                new ClosedMarks(operations.transactions()).add(closed);
             }
         } catch (RuntimeException e) {
-            log.debug("Could not mark settled losses. The cleanup will try again", e);
+            log.debug("Could not mark closed losses. The cleanup will try again", e);
         }
     }
 
@@ -40,21 +40,21 @@ public record SettledMarks(OperatorTransactions transactions) {
                         LossRepository.Order.OLDEST_FIRST,
                         cursor,
                         Operations.BATCH,
-                        ids -> add(settledAmong(
-                                transactions.manage(desk -> desk.losses().statusOf(ids)))));
+                        ids -> add(closedAmong(transactions.manage(
+                                repository -> repository.losses().statusOf(ids)))));
     }
 
-    private static List<UUID> settledAmong(Map<UUID, LossStatus> statuses) {
+    private static List<UUID> closedAmong(Map<UUID, LossStatus> statuses) {
         return statuses.entrySet().stream()
-                .filter(each -> each.getValue().isSettled())
+                .filter(each -> each.getValue().isClosed())
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private void add(List<UUID> settled) {
-        for (List<UUID> batch : Portions.ofSize(settled, Operations.BATCH)) {
-            transactions.manage(desk -> {
-                desk.losses().markSettled(batch);
+    private void add(List<UUID> closed) {
+        for (List<UUID> batch : Portions.ofSize(closed, Operations.BATCH)) {
+            transactions.manage(repository -> {
+                repository.losses().markClosed(batch);
                 return batch;
             });
         }
