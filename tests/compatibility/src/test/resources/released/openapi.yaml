@@ -611,24 +611,6 @@ paths:
       responses:
         '200': { description: OK, content: { application/json: { schema: { $ref: '#/components/schemas/Discarded' } } } }
         default: { $ref: '#/components/responses/Refused' }
-  /api/outbox/suppressions:
-    get:
-      operationId: listOutboxSuppressions
-      tags: [Compatibility]
-      summary: Alias of `GET /api/suppressions`
-      parameters: [{ $ref: '#/components/parameters/Cursor' }, { $ref: '#/components/parameters/Limit' }]
-      responses:
-        '200': { $ref: '#/components/responses/Suppressions' }
-        default: { $ref: '#/components/responses/Refused' }
-  /api/outbox/suppressions/{address}:
-    delete:
-      operationId: liftOutboxSuppression
-      tags: [Compatibility]
-      summary: Alias of `DELETE /api/suppressions/{address}`
-      parameters: [{ name: address, in: path, required: true, schema: { type: string } }]
-      responses:
-        '204': { description: Removed }
-        default: { $ref: '#/components/responses/Refused' }
   /api/members/{id}/invite:
     post:
       operationId: inviteMember
@@ -1442,8 +1424,6 @@ components:
         memberAsked: { $ref: '#/components/schemas/MemberAsked' }
         allowOverlap: { $ref: '#/components/schemas/AllowOverlap' }
         note: { type: string, maxLength: 2000 }
-        title: { type: string, deprecated: true, description: Alias of `note` }
-        unit: { type: integer, readOnly: true, deprecated: true, description: Internal seat number; can change at any time }
         start: { $ref: '#/components/schemas/Time' }
         end: { $ref: '#/components/schemas/Time' }
         status: { $ref: '#/components/schemas/BookingStatus', readOnly: true }
@@ -1507,7 +1487,6 @@ components:
         uncertain: { type: boolean, description: The email may have been delivered more than once. }
         reasonCode: { $ref: '#/components/schemas/MailReason' }
         lastError: { type: string }
-        attemptCount: { type: integer, deprecated: true, description: Alias of `attempts`; not included in lists }
         payload: { description: Template data of an unfinished email with tokens masked; not included in lists }
         lastReplyCode: { type: integer }
         reply: { type: string }
@@ -1601,7 +1580,6 @@ components:
         reply: { type: string, description: The reply from the mail server }
         mailId: { $ref: '#/components/schemas/Id' }
         suppressedAt: { $ref: '#/components/schemas/Time' }
-        since: { $ref: '#/components/schemas/Time', deprecated: true, description: Alias of `suppressedAt` }
     MemberChanges:
       type: object
       properties:

@@ -19,7 +19,6 @@ import dev.bookpost.http.pages.EndTimePage;
 import dev.bookpost.http.pages.InboxPages;
 import dev.bookpost.http.pages.InboxPages.Inbox;
 import dev.bookpost.http.pages.MailLinkPages;
-import dev.bookpost.http.pages.MailListPages;
 import dev.bookpost.http.pages.Pages;
 import dev.bookpost.http.pages.ResourcePages;
 import dev.bookpost.http.pages.SettingsPages;
@@ -48,17 +47,6 @@ public final class HttpServer implements AutoCloseable {
     private final Javalin javalin;
 
     /** @param inbox null: mails leave the service */
-    public HttpServer(HttpSettings settings, UseCases useCases, Monitoring monitoring, Inbox inbox) {
-        this(settings, useCases, monitoring, inbox, List.of());
-    }
-
-    /** Starts a server with additional routes or settings. */
-    public HttpServer(
-            HttpSettings settings, UseCases useCases, Monitoring monitoring, Inbox inbox,
-            List<HttpExtension> extensions) {
-        this(settings, useCases, monitoring, inbox, extensions, PageFeatures.NONE);
-    }
-
     public HttpServer(
             HttpSettings settings, UseCases useCases, Monitoring monitoring, Inbox inbox,
             List<HttpExtension> extensions, PageFeatures features) {
@@ -79,7 +67,7 @@ public final class HttpServer implements AutoCloseable {
             new ResourceApi(useCases).addTo(config.routes);
             new StudioApi(useCases, limits, settings.publicUrl()).addTo(config.routes);
             new BookingApi(useCases, limits).addTo(config.routes);
-            // The first matching route wins, so these go after /api/members/me and before /api/outbox/{id}.
+            // The first matching route wins, so these go before /api/outbox/{id}.
             extensions.forEach(extension -> extension.addTo(config, limits));
             new OutboxApi(useCases).addTo(config.routes);
             new Docs(settings, useCases.clock()).addTo(config.routes);
@@ -94,8 +82,7 @@ public final class HttpServer implements AutoCloseable {
             new MailLinkPages(pages).addTo(config.routes);
             new SetupPages(pages).addTo(config.routes);
             new SettingsPages(pages).addTo(config.routes);
-            new ConsolePages(pages).addTo(config.routes, features, inbox != null);
-            new MailListPages(pages, useCases.mails()).addTo(config.routes, features);
+            new ConsolePages(pages, features, inbox != null).addTo(config.routes);
             new BrandPages(pages).addTo(config.routes);
             if (inbox != null) {
                 new InboxPages(pages, inbox).addTo(config.routes, features.tour());

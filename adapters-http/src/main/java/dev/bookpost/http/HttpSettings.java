@@ -12,12 +12,6 @@ public record HttpSettings(
         String host, int port, Integer managementPort, String trustedProxies, int throttleFactor, String publicUrl,
         boolean publicMetrics) {
 
-    public HttpSettings(
-            String host, int port, Integer managementPort, String trustedProxies, int throttleFactor,
-            String publicUrl) {
-        this(host, port, managementPort, trustedProxies, throttleFactor, publicUrl, false);
-    }
-
     /** Also serves health and metrics on the public port. */
     public HttpSettings withPublicMetrics() {
         return new HttpSettings(host, port, managementPort, trustedProxies, throttleFactor, publicUrl, true);

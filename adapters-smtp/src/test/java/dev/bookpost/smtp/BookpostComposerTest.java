@@ -7,12 +7,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingState.Actor;
 import dev.bookpost.domain.booking.BookingState.Failure;
 import dev.bookpost.domain.booking.MailWords;
 import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.domain.booking.Requirements;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.Slot;
@@ -269,7 +271,7 @@ class BookpostComposerTest {
     }
 
     private static Booking booking(BookingState state) {
-        return new Booking(BOOKING, BOOKING, 1, BOOKING, "", SLOT, state, 0, 1, WRITTEN);
+        return new Booking(BOOKING, BOOKING, 1, BOOKING, "", SLOT, state, 0, 1, WRITTEN, BookingDetails.NONE);
     }
 
     private static Resource resource(String name) {
@@ -277,7 +279,7 @@ class BookpostComposerTest {
                 STUDIO.zone(), new OpeningHours(Map.of()), DayRange.UNLIMITED, List.of(), List.of(), 0, 0, 0, 30);
         return new Resource(
                 BOOKING, STUDIO, text(name, name), text("", ""), text("", ""), text("Studio C, 3rd floor", "스튜디오 C, 3층"),
-                1, 12, Approval.MANUAL, Duration.ofDays(1), Duration.ofDays(1), false, 0, rules);
+                1, 12, Approval.MANUAL, Duration.ofDays(1), Duration.ofDays(1), false, 0, rules, Requirements.NONE);
     }
 
     private static Member member(Locale locale, String name) {

@@ -3,7 +3,6 @@ package dev.bookpost.bootstrap;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.bootstrap.Settings.ProcessRole;
-import dev.bookpost.bootstrap.legacy.TemplatesCommand;
 import dev.bookpost.bootstrap.settings.Durations;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.smtp.outbox.internal.mime.FastStreams;
@@ -27,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "bookpost",
         description = "Takes bookings and sends their emails through a transactional outbox.",
         subcommands = {
-            BackupCommand.class, RestoreCommand.class, TemplatesCommand.class,
+            BackupCommand.class, RestoreCommand.class,
             OutboxCommands.class, RelayCommands.class, BounceCommands.class, OperatorCommands.class
         },
         scope = ScopeType.INHERIT, // what follows holds for every command

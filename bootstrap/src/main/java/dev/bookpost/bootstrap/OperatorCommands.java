@@ -28,8 +28,7 @@ final class OperatorCommands {
     void add(
             @Parameters(paramLabel = "ADDRESS") EmailAddress email,
             @Option(names = "--viewer", defaultValue = "false",
-                            description = "Give read-only access instead.") boolean viewer,
-            @Option(names = "--promote", hidden = true, description = "Always on.") boolean promote)
+                            description = "Give read-only access instead.") boolean viewer)
             throws IOException {
         String password = askForPassword();
         change(

@@ -151,7 +151,7 @@ final class Service {
             System.out.printf("Kafka at %s%n", settings.kafkaBootstrap);
         }
         if (settings.managementPort != null) {
-            String host = requireNonNullElse(settings.legacy.managementHost, settings.httpHost);
+            String host = requireNonNullElse(settings.managementHost, settings.httpHost);
             System.out.printf("Monitoring at %s:%d%n", host, settings.managementPort);
         }
         if (settings.roles.contains(Settings.ProcessRole.HTTP)) {

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
-import dev.bookpost.bootstrap.legacy.LegacySettings;
 import dev.bookpost.bootstrap.settings.DatabaseUrl;
 import dev.bookpost.bootstrap.settings.Secrets;
 import dev.bookpost.bootstrap.settings.SettingsFile;
@@ -57,9 +56,26 @@ public final class Settings extends DatabaseSettings {
     public String httpHost = "127.0.0.1";
     @Option(names = "--http-port", description = "Port to listen on. 0 picks a free port.")
     public int httpPort = 8080;
+
+    @Option(names = "--http-max-requests", description = "Maximum concurrent HTTP requests. Further requests wait.")
+    public int httpMaxRequests = 1_000;
+
+    @Option(names = "--http-max-connections", description = "Maximum open HTTP connections.")
+    public int httpMaxConnections = 2_000;
+
+    @Option(names = "--cors-origins", split = ",",
+            description = "Origins whose pages may call the API, such as https://app.example.")
+    public Set<String> corsOrigins = Set.of();
     @Option(names = "--management-port",
             description = "Port for health and metrics. Without it, health is served on the HTTP port.")
     public Integer managementPort;
+
+    @Option(names = "--management-host", description = "Address for health and metrics. Defaults to the HTTP host.")
+    public String managementHost;
+
+    @Option(names = "--metrics", arity = "0..1", fallbackValue = "true",
+            description = "Also serve /metrics on the public HTTP port.")
+    public boolean metrics;
     @Option(names = "--public-url", description = "Public base URL of the service, used for links in emails.")
     public String publicUrl;
     @Option(names = "--trusted-proxies",
@@ -84,6 +100,9 @@ public final class Settings extends DatabaseSettings {
 
     @Option(names = "--mail-from", description = "Sender address of all emails.")
     public EmailAddress mailFrom;
+
+    @Option(names = "--mail-from-name", description = "Display name of the sender. Defaults to the studio's name.")
+    public String mailFromName;
     @Option(names = "--mail-domain", description = "Domain in Message-ID headers. Defaults to the sender's.")
     public String mailDomain;
     @Option(names = "--operators-mail", description = "Address that receives approval requests.")
@@ -102,6 +121,10 @@ public final class Settings extends DatabaseSettings {
     public int outboxMaxAttempts = DEFAULTS.rules().maxAttempts();
     @Option(names = "--outbox-retry-delay", description = "Delay before a failed email is retried.")
     public Duration outboxRetryDelay = DEFAULTS.rules().retryDelay();
+
+    @Option(names = "--outbox-hold-uncertain", split = ",",
+            description = "Kinds of email that are marked dead, not retried, when they may have been delivered.")
+    public Set<String> outboxHoldUncertain = Set.of();
     @Option(names = "--history-retention", description = "How long finished and dead emails are kept.")
     public Duration historyRetention = DEFAULTS.retention();
 
@@ -114,6 +137,23 @@ public final class Settings extends DatabaseSettings {
     @Option(names = "--kafka-client-config",
             description = "Properties file for the Kafka clients, such as TLS and SASL.")
     public Path kafkaClientConfig;
+
+    @Option(names = "--kafka-partitions", description = "Number of partitions when Bookpost creates the topic.")
+    public int kafkaPartitions = 12;
+
+    @Option(names = "--kafka-replication", description = "Replication factor of a new topic. Defaults to the broker's.")
+    public Integer kafkaReplication;
+
+    @Option(names = "--kafka-retention", description = "Retention of a new topic. Defaults to the broker's.")
+    public Duration kafkaRetention;
+
+    @Option(names = "--kafka-republish-after",
+            description = "When to check whether the record of an unsent email was lost and must be republished.")
+    public Duration kafkaRepublishAfter;
+
+    @Option(names = "--kafka-in-flight",
+            description = "Maximum records that a publisher waits for at once. Defaults to the SMTP connections.")
+    public Integer kafkaInFlight;
 
     @Option(names = "--require-confirmed-email", arity = "1",
             description = "Hold bookings until the member's address is confirmed. Defaults to true, except in the demo.")
@@ -141,8 +181,7 @@ public final class Settings extends DatabaseSettings {
     @Mixin
     ConsoleSettings console = new ConsoleSettings();
 
-    @Mixin
-    public LegacySettings legacy = new LegacySettings();
+    final Settings legacy = this;
 
     /** Null unless this is a demo that has a tour. */
     DemoTour tour;
@@ -184,7 +223,6 @@ public final class Settings extends DatabaseSettings {
         }
         SettingsSource source = (SettingsSource) command.defaultValueProvider();
         CommandErrors.print(source.warnings());
-        CommandErrors.print(legacy.warnings());
         CommandErrors.print(delivery.warnings(this));
         List<String> faults = faults();
         CommandErrors.print(faults);
@@ -245,7 +283,7 @@ public final class Settings extends DatabaseSettings {
         }
         clientConfig.put("bootstrap.servers", kafkaBootstrap);
         clientConfig.put("group.id", kafkaGroup);
-        TopicLayout layout = new TopicLayout(legacy.kafkaPartitions, legacy.kafkaReplication, legacy.kafkaRetention);
+        TopicLayout layout = new TopicLayout(kafkaPartitions, kafkaReplication, kafkaRetention);
         return new Topic(kafkaTopic, clientConfig, outboxSendDeadline, layout);
     }
 
@@ -259,7 +297,15 @@ public final class Settings extends DatabaseSettings {
         faults.put("BOOKPOST_SECRET_KEY must have at least 32 characters. Generate one with: openssl rand -hex 32",
                 secretKey != null && secretKey.length() < SecretKeyFile.MIN_LENGTH);
         faults.put("BOOKPOST_ROLES must name at least one role.", roles.isEmpty());
-        legacy.errors().forEach(error -> faults.put(error, true));
+        for (String origin : corsOrigins) {
+            faults.put("BOOKPOST_CORS_ORIGINS: '" + origin
+                    + "' is not an origin. Write it like https://app.example, in lower case and without a path.",
+                    !origin.matches("https?://([a-z0-9.-]+|\\[[0-9a-f:]+])(:\\d{1,5})?"));
+        }
+        faults.put("BOOKPOST_MAIL_FROM_NAME must be one line of at most 100 characters.",
+                mailFromName != null && !mailFromName.matches("\\P{Cc}{1,100}"));
+        faults.put("BOOKPOST_KAFKA_REPLICATION must be at most " + Short.MAX_VALUE + ".",
+                kafkaReplication != null && kafkaReplication > Short.MAX_VALUE);
         faults.put("BOOKPOST_SMTP_HOST is missing. Set it, or BOOKPOST_MAIL_URL.", !hasProvider() && !embedded);
         providers.errors(this).forEach(error -> faults.put(error, true));
         faults.put("BOOKPOST_MAIL_FROM is missing.", mailFrom == null && !embedded);
@@ -302,6 +348,6 @@ public final class Settings extends DatabaseSettings {
     }
 
     HttpSettings http() {
-        return new HttpSettings(httpHost, httpPort, managementPort, trustedProxies, throttleFactor, publicUrl);
+        return new HttpSettings(httpHost, httpPort, managementPort, trustedProxies, throttleFactor, publicUrl, metrics);
     }
 }

@@ -2,7 +2,6 @@ package dev.bookpost.http.api;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -43,7 +42,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
     /** @param memberId null: the caller */
     @JsonIgnoreProperties("free")
     record NewBooking(
-            UUID resourceId, UUID memberId, Instant start, Instant end, @JsonAlias("title") String note,
+            UUID resourceId, UUID memberId, Instant start, Instant end, String note,
             boolean override, boolean memberAsked, Boolean allowOverlap, String passId) {}
 
     /** @param memberAsked staff cancel at the member's request, so the deadline applies */
@@ -67,17 +66,17 @@ public record BookingApi(UseCases useCases, Limits limits) {
     record NewTime(Instant start, Instant end, boolean override, boolean memberAsked, Boolean allowOverlap) {}
 
     record BookingJson(
-            @JsonUnwrapped @JsonIgnoreProperties({"slot", "state", "request", "details"}) Booking booking,
+            @JsonUnwrapped @JsonIgnoreProperties({"unit", "slot", "state", "request", "details"}) Booking booking,
             @JsonUnwrapped DetailsJson recorded,
             @JsonUnwrapped Slot slot, @JsonUnwrapped @JsonIgnoreProperties({"fixedAt", "live"}) BookingState state,
             Instant statusFixedAt,
-            String title, CalledOff calledOff, String teacher, Instant freeCancelUntil) {
+            CalledOff calledOff, String teacher, Instant freeCancelUntil) {
 
         static BookingJson of(BookingView view) {
             Booking booking = view.booking();
             return new BookingJson(
                     booking, DetailsJson.of(booking.details()),
-                    booking.slot(), booking.state(), booking.state().fixedAt(), booking.note(),
+                    booking.slot(), booking.state(), booking.state().fixedAt(),
                     view.calledOff().orElse(null), view.teacher().isEmpty() ? null : view.teacher(),
                     booking.state().isLive() ? view.policy().freeUntil() : null);
         }

@@ -12,6 +12,7 @@ import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.Limits;
 import dev.bookpost.http.api.MemberApi.MemberJson;
@@ -47,10 +48,18 @@ record DirectoryApi(UseCases useCases, Limits limits) {
         routes.post("/api/members/import", this::importMembers);
         routes.get("/api/members/export", ctx -> export(ctx).members(ctx));
         routes.get("/api/bookings/export", ctx -> export(ctx).bookings(ctx));
+        routes.get(
+                "/api/members/{id}", this::member); // It goes after the export, because the first matching route wins.
         routes.patch("/api/members/{id}", this::edit);
         routes.post("/api/members/{id}/invite", this::invite);
         routes.get("/api/staff", this::listStaff);
         routes.post("/api/staff", this::assignRole);
+    }
+
+    private void member(Context ctx) {
+        Member reader = caller(ctx);
+        Member member = useCases.accounts().get(reader, Request.id(ctx));
+        ctx.json(MemberApi.MemberJson.of(member, reader.role() == Role.MEMBER ? null : member.phone()));
     }
 
     private void importMembers(Context ctx) throws IOException {

@@ -76,6 +76,7 @@ public record MemberApi(UseCases useCases, LimitedMembers limited) {
             limited.erase(ctx, caller(ctx), requireNonNullElse(new Request(ctx).body(SignIn.class).password(), ""));
             ctx.status(204);
         });
+        routes.post("/api/members/me/confirmation", this::resendConfirmation);
         routes.put("/api/members/me/email", this::changeEmail);
         routes.put("/api/members/me/password", this::changePassword);
         routes.get("/api/members/me/mails", ctx -> {
@@ -141,6 +142,19 @@ public record MemberApi(UseCases useCases, LimitedMembers limited) {
         Changes body = new Request(ctx).body(Changes.class);
         Profile profile = new Profile(body.name(), body.phone(), body.locale(), body.timeZone(), body.reminders());
         ctx.json(own(limited.change(ctx, member, profile)));
+    }
+
+    private void resendConfirmation(Context ctx) {
+        Member member = caller(ctx);
+        if (member.emailConfirmed()) {
+            ctx.status(202);
+            return;
+        }
+        String address = useCases.newcomers().addressToConfirm(member).value();
+        limited.limits().countMail(ctx, address, () -> {
+            useCases.members().resendConfirmation(member);
+            return ctx.status(202);
+        });
     }
 
     private static MemberJson own(Member member) {

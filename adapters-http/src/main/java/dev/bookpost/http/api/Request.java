@@ -57,7 +57,7 @@ public record Request(Context ctx) {
         return new Page.Request(ctx.queryParam("cursor"), limit);
     }
 
-    /** Like {@link #page}, for a list that clients of release 0.3 expect in one response unless they give a limit. */
+    /** Like {@link #page}, for a list that comes in one response unless the client gives a limit. */
     Page.Request longPage() {
         return ctx.queryParam("limit") == null ? new Page.Request(ctx.queryParam("cursor"), LONG_LIMIT) : page();
     }

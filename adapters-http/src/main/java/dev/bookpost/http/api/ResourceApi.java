@@ -11,9 +11,11 @@ import dev.bookpost.application.booking.StudioForm;
 import dev.bookpost.application.booking.internal.SlotSearch;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -22,6 +24,9 @@ import dev.bookpost.http.Json;
 import dev.bookpost.http.internal.ListFilters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,11 +34,16 @@ import java.util.UUID;
 
 /** The studio, and what can be booked there. */
 public record ResourceApi(UseCases useCases) {
+    private static final Duration MAX_PERIOD = Duration.ofDays(31);
 
     /** @param name in the language of the reader */
     record ResourceJson(UUID id, String name, @JsonUnwrapped ResourceForm form) {}
 
     record SlotJson(@JsonUnwrapped Slot slot, int free) {}
+
+    record Availability(int capacity, List<TakenUnit> taken) {}
+
+    record TakenUnit(int unit, @JsonUnwrapped Slot slot) {}
 
     public void addTo(RoutesConfig routes) {
         routes.get("/api/studio", ctx -> ctx.json(StudioForm.of(useCases.resources().studio())));
@@ -62,6 +72,7 @@ public record ResourceApi(UseCases useCases) {
             ctx.status(204);
         });
         routes.get("/api/resources/{id}/slots", this::slots);
+        routes.get("/api/resources/{id}/availability", this::availability);
     }
 
     private void list(Context ctx) {
@@ -94,6 +105,22 @@ public record ResourceApi(UseCases useCases) {
         ctx.json(Map.of("items", slots.stream()
                 .map(free -> new SlotJson(free.slot(), free.places()))
                 .toList()));
+    }
+
+    private void availability(Context ctx) {
+        Instant from = ctx.queryParamAsClass("from", Instant.class).get();
+        Instant to = ctx.queryParamAsClass("to", Instant.class).get();
+        new Faults()
+                .unless(Duration.between(from, to).toSeconds() > 0, "to", "fault.end")
+                .unless(!to.isAfter(from.plus(MAX_PERIOD)), "to", "fault.span.month")
+                .refuse();
+        Occupancy occupancy = useCases.resources().occupancy(Request.id(ctx), new Slot(from, to));
+        List<TakenUnit> taken = occupancy.taken().stream()
+                .map(booking -> new TakenUnit(booking.unit(), booking.during()))
+                .sorted(Comparator.comparing((TakenUnit unit) -> unit.slot().start())
+                        .thenComparingInt(TakenUnit::unit))
+                .toList();
+        ctx.json(new Availability(occupancy.resource().capacity(), taken));
     }
 
     private Booking booking(Context ctx, UUID id) {

@@ -62,7 +62,7 @@ record WaitlistApi(UseCases useCases, Limits limits) {
                 .runAndAnswer(actor -> useCases.waitlists().accept(actor, Request.id(ctx)));
     }
 
-    /** Released clients may send any body when they accept an offer, so none is refused. */
+    /** Clients may send any body when they accept an offer, so none is refused. */
     private static boolean isAskedByMember(Context ctx) {
         try {
             return Json.MAPPER.readTree(ctx.bodyAsBytes()).path("memberAsked").asBoolean();

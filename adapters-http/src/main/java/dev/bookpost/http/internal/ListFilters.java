@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the filters of lists and exports for which released clients may send any value. An invalid id or address matches
+ * Reads the filters of lists and exports that accept any value. An invalid id or address matches
  * nothing. Any other value that cannot be applied is named in {@link IgnoredParameters}.
  */
 @NullMarked

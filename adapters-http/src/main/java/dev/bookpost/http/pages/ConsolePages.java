@@ -1,22 +1,25 @@
 package dev.bookpost.http.pages;
 
+import dev.bookpost.http.outbox.internal.Console;
 import dev.bookpost.http.pages.internal.PageFeatures;
 import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
 
 /** Where staff see whether mail flows, and what happened to one. */
-public final class ConsolePages {
-
-    private final Pages pages;
-
-    public ConsolePages(Pages pages) {
-        this.pages = pages;
-    }
+public record ConsolePages(Pages pages, PageFeatures features, boolean hasTestInbox) {
 
     public void addTo(RoutesConfig routes) {
-        addTo(routes, PageFeatures.NONE, false);
+        routes.get(ServiceConsole.PATH + Console.BULK_SCRIPT,
+                ctx -> ServiceConsole.send(ctx, Console.asset(Console.BULK_SCRIPT)));
+        for (Console.Route route : new Console().routes()) {
+            routes.addHttpHandler(
+                    HandlerType.findOrCreate(route.method()), ServiceConsole.PATH + route.path(), ctx -> answer(ctx, route));
+        }
     }
 
-    public void addTo(RoutesConfig routes, PageFeatures features, boolean hasTestInbox) {
-        ServiceConsole.mount(pages, pages.useCases().mails(), features, hasTestInbox, routes, route -> !MailListPages.has(route));
+    private void answer(Context ctx, Console.Route route) {
+        Page page = pages.page(ctx);
+        new ServiceConsole(pages, pages.useCases().mails(), features, hasTestInbox, ctx, page, pages.member(page)).answer(route);
     }
 }

@@ -69,9 +69,9 @@ record ImportForm(Form form, CsvTable table) {
                 .toString();
     }
 
-    /** Whether the user has seen the effect of these choices. The preview of release 0.3 had none to make. */
+    /** Whether the user has seen the effect of these choices. */
     boolean wasPreviewed() {
-        return form.fields().isEmpty() || form.typed("seen").equals(fingerprint());
+        return form.typed("seen").equals(fingerprint());
     }
 
     private Map<Integer, ColumnMeaning> meanings() {

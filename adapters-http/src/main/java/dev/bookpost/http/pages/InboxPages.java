@@ -42,10 +42,6 @@ public record InboxPages(Pages pages, Inbox inbox) {
             int number, Instant at, String recipient, String subject, String html, String text, String calendar,
             String source) {}
 
-    public void addTo(RoutesConfig routes) {
-        addTo(routes, Optional.empty());
-    }
-
     public void addTo(RoutesConfig routes, Optional<Tour> tour) {
         new DemoPages(pages, inbox.secret(), tour.orElse(null)).addTo(routes);
         routes.get("/inbox", this::list);

@@ -23,15 +23,12 @@ import dev.bookpost.http.outbox.internal.visit.Parameters;
 import dev.bookpost.http.outbox.internal.visit.Visit;
 import dev.bookpost.http.outbox.internal.visit.Words;
 import dev.bookpost.http.pages.internal.PageFeatures;
-import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
-import io.javalin.http.HandlerType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
-import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +38,7 @@ record ServiceConsole(
         Pages pages, Mails mails, PageFeatures features, boolean hasTestInbox, Context ctx, Page page, Member member)
         implements ConsoleHost {
 
-    private static final String PATH = "/console";
+    static final String PATH = "/console";
     private static final List<String> KINDS = List.of(
             BookingMails.CONFIRMED,
             BookingMails.RECEIVED,
@@ -58,29 +55,6 @@ record ServiceConsole(
     /** The model of the template that puts the service's layout around the console's HTML. */
     record Frame(Page page, String title, String content, boolean isLive) {}
 
-    static void mount(
-            Pages pages,
-            Mails mails,
-            PageFeatures features,
-            boolean hasTestInbox,
-            RoutesConfig routes,
-            Predicate<Console.Route> which) {
-        new Console()
-                .routes().stream()
-                        .filter(which)
-                        .forEach(route -> routes.addHttpHandler(
-                                HandlerType.findOrCreate(route.method()), PATH + route.path(), ctx -> {
-                                    Page page = pages.page(ctx);
-                                    new ServiceConsole(
-                                                    pages, mails, features, hasTestInbox, ctx, page, pages.member(page))
-                                            .answer(route);
-                                }));
-    }
-
-    static void mountScript(RoutesConfig routes) {
-        routes.get(PATH + Console.BULK_SCRIPT, ctx -> send(ctx, Console.asset(Console.BULK_SCRIPT)));
-    }
-
     static Words wordsOf(Page page) {
         ResourceBundle texts = page.texts().catalogue();
         return new Words(
@@ -90,11 +64,11 @@ record ServiceConsole(
                 page.now());
     }
 
-    private void answer(Console.Route route) {
+    void answer(Console.Route route) {
         send(ctx, pages.useCases().staffOperations().as(member, operations -> handle(route, operations)));
     }
 
-    private static void send(Context ctx, ConsoleResponse response) {
+    static void send(Context ctx, ConsoleResponse response) {
         ctx.status(response.status()).result(response.open());
         response.headers().forEach(ctx::header);
     }

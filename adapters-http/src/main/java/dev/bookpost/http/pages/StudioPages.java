@@ -10,10 +10,6 @@ import org.jspecify.annotations.NullMarked;
 /** The pages of the optional studio features. */
 @NullMarked
 public record StudioPages(Pages pages, Limits limits) {
-    public void addTo(RoutesConfig routes) {
-        addTo(routes, false);
-    }
-
     public void addTo(RoutesConfig routes, boolean hasEventWebhook) {
         new ImportPages(pages).addTo(routes); // before /studio/members/{id}
         new MemberListPage(pages).addTo(routes);

@@ -10,6 +10,7 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -72,8 +73,18 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
             }
             int unit = checks().unitFor(locks, actor, resource, wish.slot(), id);
             BookingState state = approvals.stateOfNew(ahead, resource, wish.slot(), member, actor);
-            Booking booking =
-                    new Booking(id, resource.id(), unit, member.id(), note, wish.slot(), state, request, 0, now);
+            Booking booking = new Booking(
+                    id,
+                    resource.id(),
+                    unit,
+                    member.id(),
+                    note,
+                    wish.slot(),
+                    state,
+                    request,
+                    0,
+                    now,
+                    BookingDetails.NONE);
             if (approvals.holdsForAddress(member, actor)) {
                 locks.notes().holdForAddress(id);
             }

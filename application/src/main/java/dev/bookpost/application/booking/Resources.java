@@ -255,7 +255,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
                 .toList();
     }
 
-    /** Like {@link #offers}, and says why a resource has no free time. */
+    /** Returns the next free time of each resource, or why it has none. */
     public Map<Resource, NextTime> nextTimes() {
         Instant now = clock.instant();
         return transactions.call(tx -> {

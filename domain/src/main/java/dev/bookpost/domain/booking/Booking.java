@@ -16,12 +16,6 @@ public record Booking(
         int request, int revision, Instant createdAt,
         BookingDetails details) {
 
-    public Booking(
-            UUID id, UUID resourceId, int unit, UUID memberId, String note, Slot slot, BookingState state, int request,
-            int revision, Instant createdAt) {
-        this(id, resourceId, unit, memberId, note, slot, state, request, revision, createdAt, BookingDetails.NONE);
-    }
-
     /** Whether it takes its place, now or later. */
     public boolean isAhead(Instant now) {
         return state.isLive() && slot.end().isAfter(now);

@@ -43,14 +43,6 @@ public final class BookingMails {
             String resource, String location, ZoneId zone, ZoneId memberZone, Slot slot, Slot before,
             Instant freeCancelUntil, String token, boolean neverInCalendar) {
 
-        public Contents(
-                Letterhead studio, MailWords words, UUID bookingId, int revision, BookingState state,
-                String memberName, String resource, String location, ZoneId zone, ZoneId memberZone, Slot slot,
-                Slot before, Instant freeCancelUntil, String token) {
-            this(studio, words, bookingId, revision, state, memberName, resource, location, zone, memberZone, slot,
-                    before, freeCancelUntil, token, false);
-        }
-
         private Contents withoutCalendarEntry() {
             return new Contents(
                     studio, words, bookingId, revision, state, memberName, resource, location, zone, memberZone, slot,
@@ -110,7 +102,7 @@ public final class BookingMails {
                 resource.studio().letterhead(locale), resource.studio().words(TO_APPROVE, locale), booking.id(),
                 booking.revision(), booking.state(), member.name(), resource.name().in(locale),
                 resource.place(locale), resource.rules().zone(), resource.rules().zone(), booking.slot(), null,
-                booking.state().fixedAt(), null);
+                booking.state().fixedAt(), null, false);
         return new NewMail(
                 TO_APPROVE, booking.id(), null, operators, locale, contents, null, booking.state().holdUntil());
     }
@@ -127,7 +119,7 @@ public final class BookingMails {
         Contents contents = new Contents(
                 studio.letterhead(locale), studio.words(mail, locale), writer.id(), 0, state, writer.name(),
                 texts.get("sample.what"), texts.get("sample.where"), studio.zone(), writer.zone(), slot, before,
-                before.start(), mail.equals(RECEIVED) ? null : "sample");
+                before.start(), mail.equals(RECEIVED) ? null : "sample", false);
         String kind = mail.equals(TO_CONFIRM) ? RECEIVED : mail.split("\\.")[0];
         return new NewMail(kind, writer.id(), null, writer.email(), locale, contents, null, null);
     }
@@ -155,7 +147,7 @@ public final class BookingMails {
                 resource.studio().letterhead(locale), named ? words : words.nameless(texts),
                 booking.id(), booking.revision(), state, named ? member.name() : null, resource.name().in(locale),
                 resource.place(locale), resource.rules().zone(), member.zone(), booking.slot(), before,
-                resource.freeCancelUntil(booking), token == null ? null : token.text());
+                resource.freeCancelUntil(booking), token == null ? null : token.text(), false);
     }
 
     /** Whether emails of this kind go to staff, so that members must not see them listed. */

@@ -29,14 +29,6 @@ public record Resource(
         boolean archived, int maxPerMember, TimeRules ownRules,
         Requirements requirements) {
 
-    public Resource(
-            UUID id, Studio studio, Localized name, Localized section, Localized description, Localized location,
-            int capacity, int freeCancelHours, Approval approval, Duration holdTime, Duration reminderLead,
-            boolean archived, int maxPerMember, TimeRules ownRules) {
-        this(id, studio, name, section, description, location, capacity, freeCancelHours, approval, holdTime,
-                reminderLead, archived, maxPerMember, ownRules, Requirements.NONE);
-    }
-
     /** Whether a booking is confirmed at once, or waits for an operator. */
     public enum Approval { AUTOMATIC, MANUAL }
 

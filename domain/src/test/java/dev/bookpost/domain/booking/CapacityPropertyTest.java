@@ -103,6 +103,7 @@ class CapacityPropertyTest {
                 Duration.ZERO,
                 false,
                 0,
-                rules);
+                rules,
+                Requirements.NONE);
     }
 }

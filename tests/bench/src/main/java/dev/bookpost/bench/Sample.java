@@ -27,7 +27,7 @@ final class Sample {
             new MailWords("{when}에 만나요", "{name} 님, 예약이 확정됐어요. 곧 만나요.", "조금 일찍 와 주세요."),
             UUID.randomUUID(), 0,
             BookingState.confirmed(Instant.EPOCH), "민지", "김서연 개인 레슨", "스튜디오 C, 3층", SEOUL, SEOUL,
-            Slot.of(START, Duration.ofMinutes(50)), null, START.minus(Duration.ofHours(12)), null);
+            Slot.of(START, Duration.ofMinutes(50)), null, START.minus(Duration.ofHours(12)), null, false);
     static final String JSON = Json.write(CONTENTS).data();
 
     private Sample() {}

@@ -117,7 +117,7 @@ class KafkaStartupTest {
                     Set.of(Settings.ProcessRole.HTTP, Settings.ProcessRole.PUBLISHER, Settings.ProcessRole.CONSUMER);
             settings.kafkaBootstrap = address;
             settings.kafkaTopic = "emails";
-            settings.legacy.kafkaPartitions = 5;
+            settings.kafkaPartitions = 5;
         }));
         new Client("http://127.0.0.1:" + service.httpPort(), null)
                 .post("/api/members", Program.signUpAs("ann@mail.example"))

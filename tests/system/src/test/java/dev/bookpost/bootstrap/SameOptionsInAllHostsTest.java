@@ -100,7 +100,7 @@ class SameOptionsInAllHostsTest {
     private static final String NOT_ABOUT_SENDING =
             "(db|http|management|admin|console|events)-.*|config|embedded|data-dir|log-format|metrics"
                     + "|public-url|trusted-proxies|throttle-factor|cors-origins"
-                    + "|operators-mail|require-confirmed-email|mail-domain|mail-templates";
+                    + "|operators-mail|require-confirmed-email|mail-domain";
 
     /** These take code, or concern the application's database. The starter derives fallbackFrom from spring.mail. */
     private static final String ONLY_IN_CODE = "gateway|smtpSource|listener|onComplaint|alerts|metrics|tracing"

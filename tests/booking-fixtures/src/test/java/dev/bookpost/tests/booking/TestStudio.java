@@ -21,6 +21,7 @@ import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.internal.DispatcherHealth;
 import dev.bookpost.http.legacy.LegacyRoutes;
+import dev.bookpost.http.pages.internal.PageFeatures;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
@@ -136,11 +137,12 @@ public final class TestStudio implements AutoCloseable {
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
                 new DispatcherHealth(() -> false, () -> false, () -> false, true, CaptureMode.OFF, () -> 0));
         return new HttpServer(
-                new HttpSettings("127.0.0.1", 0, null, "", throttleFactor, publicUrl),
+                new HttpSettings("127.0.0.1", 0, null, "", throttleFactor, publicUrl, false),
                 useCases,
                 monitoring,
                 null,
-                List.of(new LegacyRoutes(useCases)));
+                List.of(new LegacyRoutes(useCases)),
+                PageFeatures.NONE);
     }
 
     public Person member(String name) {

@@ -98,10 +98,12 @@ class FeedCopyPropertyTest {
         String gone = book(room, 32, 33, 1).expect(201).text("id");
         Answer late = book(room, 32, 33, 2).expect(201);
         change("POST", "/api/bookings/" + gone + "/cancel", "").expect(200);
+        String unit = "select unit from booking where id = '" + late.text("id") + "'";
+        List<String> before = STUDIO.column(unit);
 
         book(room, 30, 33, 3).expect(201);
 
-        assertThat(SITE.get("/api/bookings/" + late.text("id")).text("unit")).isNotEqualTo(late.text("unit"));
+        assertThat(STUDIO.column(unit)).isNotEqualTo(before);
     }
 
     @Test

@@ -60,12 +60,12 @@ class LegacyApiTest {
     }
 
     @Test
-    void bookings_have_their_old_fields_and_conditional_requests() {
+    void bookings_take_conditional_requests() {
         Answer booked = member.client()
                 .post(
                         "/api/bookings",
-                        request(STUDIO.resource("'capacity': 1"), 33, 34).replace("{", "{'title': 'Planning', "));
-        assertThat(List.of(booked.text("title"), booked.text("unit"))).containsExactly("Planning", "1");
+                        request(STUDIO.resource("'capacity': 1"), 33, 34).replace("{", "{'note': 'Planning', "));
+        assertThat(booked.text("note")).isEqualTo("Planning");
         String path = "/api/" + booked.header("Location");
         String tag = booked.header("ETag");
         Client.send(operator.request(path).header("If-None-Match", tag)).expect(200);
@@ -118,19 +118,18 @@ class LegacyApiTest {
                 .at("/items/0/id")
                 .asText();
         Answer email = operator.get("/api/outbox/" + id).expect(200);
-        assertThat(email.text("attemptCount")).isEqualTo("0");
+        assertThat(email.text("attempts")).isEqualTo("0");
         assertThat(email.json().path("payload").toString())
                 .contains("Hangang Studio")
                 .doesNotContain(STUDIO.token(member.email()));
     }
 
     @Test
-    void suppressions_are_listed_and_lifted_at_their_old_path() {
+    void suppressions_are_listed_and_lifted() {
         STUDIO.db.execute("insert into email_suppression (recipient, reply) values (?, '550')", member.email());
-        assertThat(operator.get("/api/outbox/suppressions").expect(200).json().findValuesAsText("since"))
+        assertThat(operator.get("/api/suppressions").expect(200).json().findValuesAsText("suppressedAt"))
                 .hasSize(1);
-        operator.send("DELETE", "/api/outbox/suppressions/" + member.email(), "")
-                .expect(204);
+        operator.send("DELETE", "/api/suppressions/" + member.email(), "").expect(204);
         assertThat(operator.get("/api/suppressions").json().path("items")).isEmpty();
     }
 
@@ -139,8 +138,8 @@ class LegacyApiTest {
         String origin = "https://app.example";
         try (Inbox inbox = new Inbox();
                 Bookpost service = Program.start(TestDatabase.create("legacy_cors"), inbox, settings -> {
-                    settings.legacy.corsOrigins = Set.of(origin);
-                    settings.legacy.metrics = true;
+                    settings.corsOrigins = Set.of(origin);
+                    settings.metrics = true;
                 })) {
             Client visitor = new Client("http://127.0.0.1:" + service.httpPort(), null);
             String allowed = "Access-Control-Allow-Origin";

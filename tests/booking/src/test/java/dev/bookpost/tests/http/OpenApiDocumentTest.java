@@ -58,7 +58,6 @@ class OpenApiDocumentTest {
                         "memberAsked",
                         "allowOverlap",
                         "note",
-                        "title",
                         "start",
                         "end",
                         "passId");

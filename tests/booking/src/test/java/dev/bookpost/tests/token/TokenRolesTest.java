@@ -33,13 +33,13 @@ class TokenRolesTest extends StudioFixture {
         anyone     getStudio listResources getResource listSlots getAvailability getTimetable
         viewer     listMembers getMember getMe listMyEmails exportMembers listPasses listCalls getMonthlyReport
         viewer     listBookings getBooking listBookingEmails exportBookings listWaitlist listEvents
-        viewer     listEmails getOutboxStats getEmail previewEmail listSuppressions listOutboxSuppressions
+        viewer     listEmails getOutboxStats getEmail previewEmail listSuppressions
         front_desk signUp updateMember inviteMember importMembers issuePass updatePass revokePass markAsTold
         front_desk createBooking rescheduleBooking cancelBooking approveBooking rejectBooking markAttendance excuseBooking
         front_desk joinWaitlist leaveWaitlist acceptOffer createSeries cancelFollowing setSubstitute cancelClass
         operator   eraseMember listStaff updateStudio createResource updateResource archiveResource
         operator   pauseOutbox resumeOutbox requeueEmails discardEmails discardQueuedEmails requeueEmail resendEmail discardEmail
-        operator   liftSuppression liftOutboxSuppression
+        operator   liftSuppression
         session    updateMe eraseMe changeEmail changePassword resendConfirmation assignRole
         session    createToken listTokens revokeToken getNotifications setNotifications listFeeds createFeed revokeFeed
         """;

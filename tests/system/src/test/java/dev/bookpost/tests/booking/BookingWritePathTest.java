@@ -47,7 +47,8 @@ class BookingWritePathTest {
     @Test
     void the_rule_knows_every_write_method() {
         assertThat(BookingRepository.class.getMethods())
-                .filteredOn(method -> method.getReturnType() == void.class)
+                .filteredOn(method -> method.getReturnType() == void.class
+                        && !method.getName().startsWith("lock"))
                 .extracting(method -> method.getName())
                 .hasSameElementsAs(WRITES);
     }
