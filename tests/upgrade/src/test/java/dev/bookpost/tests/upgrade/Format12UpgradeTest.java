@@ -7,6 +7,8 @@ import dev.bookpost.tests.Client;
 import dev.bookpost.tests.providers.EventSource;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,14 @@ class Format12UpgradeTest extends Format12Contract {
         host = studio;
         studio.service().operator().post("/api/outbox/resume", "").expect(200);
         awaitQueue();
+    }
+
+    /** The JSON file does not list the reminders. */
+    @Override
+    List<String> scheduledIds() {
+        List<String> ids = new ArrayList<>(super.scheduledIds());
+        ids.addAll(database.column("select id from email_outbox where kind = 'booking-reminder'"));
+        return ids;
     }
 
     @Test

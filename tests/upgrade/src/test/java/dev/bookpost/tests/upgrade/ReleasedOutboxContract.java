@@ -53,8 +53,7 @@ abstract class ReleasedOutboxContract {
 
         assertThat(emails).hasSizeGreaterThan(15).allSatisfy(email -> {
             String state = email.has("queued") ? "SENT" : email.path("state").asText();
-            assertThat(idsWhere("state = '" + state + "'"))
-                    .contains(email.path("id").asText());
+            assertThat(idsIn("'" + state + "'")).contains(email.path("id").asText());
         });
         assertThat(listed("state=DEAD&reason=RESTORED")).hasSameElementsAs(idsOf(emails.findParents("setAside")));
         host.close();
@@ -98,13 +97,16 @@ abstract class ReleasedOutboxContract {
         awaitQueue();
     }
 
-    /** Waits until only the emails for a later date are left. They include the reminders, which the JSON file does not list. */
+    /** Waits until only the emails for a later date are left. */
     void awaitQueue() {
-        List<String> scheduled = idsOf(emails.valueStream()
+        List<String> scheduled = scheduledIds();
+        Eventually.until(() -> scheduled.containsAll(idsIn("'PENDING', 'SENDING'")));
+    }
+
+    List<String> scheduledIds() {
+        return idsOf(emails.valueStream()
                 .filter(email -> email.path("state").asText().equals("PENDING") && !email.has("queued"))
                 .toList());
-        Eventually.until(() ->
-                scheduled.containsAll(idsWhere("state in ('PENDING', 'SENDING') and kind <> 'booking-reminder'")));
     }
 
     /** Returns what comes before {@code control} and {@code dispatcher} in the names of those tables. This is the library's. */
@@ -112,9 +114,9 @@ abstract class ReleasedOutboxContract {
         return database.url().startsWith("jdbc:postgresql:") ? "bookpost.outbox_" : "bookpost_";
     }
 
-    private List<String> idsWhere(String condition) {
+    private List<String> idsIn(String states) {
         String table = tablePrefix().replace("outbox_", "") + "email";
-        return database.column("select id from " + table + " where " + condition);
+        return database.column("select id from " + table + " where state in (" + states + ")");
     }
 
     void assertSentExactly(List<JsonNode> expected) {
