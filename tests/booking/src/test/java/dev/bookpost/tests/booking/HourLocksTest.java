@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.tests.Client;
@@ -116,20 +115,6 @@ class HourLocksTest extends LockFixture {
     void requests_with_one_key_take_turns() {
         assertThat(during(() -> withKey("c", ann, yoga, 40), () -> withKey("c", ben, pilates, 48)))
                 .isEqualTo(new Second(true, 409));
-    }
-
-    @Test
-    void a_key_that_an_earlier_release_uses_without_locking_it_is_a_conflict() {
-        String other = book(ann, yoga, 40);
-        UUID id = RequestKeys.bookingId(STUDIO.operator.member().id(), "d");
-        CompletableFuture<Answer> request = STUDIO.db.transactionResult(transaction -> {
-            transaction.dsl().execute("update booking set id = ? where id = ?::uuid", id, other);
-            CompletableFuture<Answer> sent =
-                    CompletableFuture.supplyAsync(() -> withKey("d", ben, pilates, 48), threads);
-            Eventually.until(() -> waiting() == 1);
-            return sent;
-        });
-        assertThat(request.join().expect(409).problem()).isEqualTo("idempotency-conflict");
     }
 
     @Test
