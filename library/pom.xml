@@ -60,6 +60,19 @@
         <plugins>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <version>1.2.1</version>
+            <executions>
+              <execution>
+                <id>api</id>
+                <phase>validate</phase>
+                <goals><goal>read-project-properties</goal></goals>
+                <configuration><files><file>${maven.multiModuleProjectDirectory}/config/api.properties</file></files></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
             <version>1.8.0</version>
             <configuration><pomElements><name>keep</name><description>keep</description></pomElements></configuration>
@@ -111,7 +124,7 @@
               <detectOfflineLinks>false</detectOfflineLinks>
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
               <sourcepath>${project.build.directory}/sources</sourcepath>
-              <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+              <sourceFileIncludes>${api.sources},${api.overviews}</sourceFileIncludes>
               <bottom>Licensed under the Apache License, Version 2.0.</bottom>
               <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
             </configuration>

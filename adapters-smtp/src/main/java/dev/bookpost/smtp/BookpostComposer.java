@@ -15,8 +15,8 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.token.internal.ApiTokenNotice;
+import dev.bookpost.smtp.outbox.ApplicationComposer;
 import dev.bookpost.smtp.outbox.EmailComposer;
-import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.MessageHeaders;
 import dev.bookpost.smtp.outbox.internal.mime.HeaderText;
 import gg.jte.ContentType;
@@ -66,13 +66,13 @@ public record BookpostComposer(
 
     @Override
     public Optional<MimeMessage> prebuilt(Mail mail) throws IOException, MessagingException {
-        return MessageContent.isPayloadOf(mail) ? new MessageComposer(sender, senderName).prebuilt(mail) : Optional.empty();
+        return MessageContent.isPayloadOf(mail) ? new ApplicationComposer(sender, senderName).prebuilt(mail) : Optional.empty();
     }
 
     @Override
     public EmailPopulatingBuilder describe(Mail mail) throws IOException {
         if (MessageContent.isPayloadOf(mail)) {
-            return new MessageComposer(sender, senderName).describe(mail);
+            return new ApplicationComposer(sender, senderName).describe(mail);
         }
         MailTexts texts = new MailTexts(publicUrl);
         EmailPopulatingBuilder message = switch (mail.kind()) {

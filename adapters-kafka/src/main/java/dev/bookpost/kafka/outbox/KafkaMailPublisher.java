@@ -113,7 +113,7 @@ public final class KafkaMailPublisher implements MailGateway, ClaimSource, AutoC
         if (offsets.isPresent() && publication.position() != null) {
             return offsets.get().unread().contains(publication.position());
         }
-        boolean overdue = publication.isOverdue(mail.readAt());
+        boolean overdue = Republishing.isOverdue(publication, mail.readAt());
         if (overdue) {
             log.warn("Publishing email {} again, because its Kafka offset is unknown", EmailNames.of(mail));
         }

@@ -11,7 +11,6 @@ import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.smtp.outbox.MessagePipeline.Repeatability;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.simplejavamail.api.mailer.Mailer;
 
@@ -50,12 +49,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
 
     @Override
     public SendOutcome send(Mail mail) {
-        return send(mail, () -> false);
-    }
-
-    @Override
-    public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
-        return submit(new SendRequest(mail, mayKeepWaiting)).outcome();
+        return submit(new SendRequest(mail, () -> false)).outcome();
     }
 
     @Override

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ApplicationEmailTest {
 
     private static final EmailAddress DESK = new EmailAddress("desk@hangang.example");
-    private static final Composer LIBRARY = new MessageComposer(Wire.SENDER, null);
+    private static final Composer LIBRARY = new ApplicationComposer(Wire.SENDER, null);
     private static final Composer SERVICE =
             new BookpostComposer(Wire.SENDER, "hangang.example", "https://hangang.example", () -> null);
 
@@ -84,7 +84,7 @@ class ApplicationEmailTest {
     @Test
     void the_default_sender_name_stays_text_in_a_prebuilt_message() throws Exception {
         String source = Wire.send(
-                new MessageComposer(Wire.SENDER, "=?UTF-8?Q?x?="),
+                new ApplicationComposer(Wire.SENDER, "=?UTF-8?Q?x?="),
                 SmtpOptions.DEFAULT,
                 Wire.prebuilt("Subject: =?UTF-8?Q?encoded?=\r\n\r\nHi\r\n"));
 

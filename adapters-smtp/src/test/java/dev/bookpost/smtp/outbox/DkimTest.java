@@ -83,7 +83,7 @@ class DkimTest {
 
         assertThat(send(mail))
                 .startsWith("DKIM-Signature: ")
-                .endsWith(Wire.send(new MessageComposer(Wire.SENDER, null), SmtpOptions.DEFAULT, mail));
+                .endsWith(Wire.send(new ApplicationComposer(Wire.SENDER, null), SmtpOptions.DEFAULT, mail));
     }
 
     @Test
@@ -150,7 +150,7 @@ class DkimTest {
     }
 
     private static String send(Mail mail) throws IOException {
-        return Wire.send(new MessageComposer(Wire.SENDER, null), options, mail);
+        return Wire.send(new ApplicationComposer(Wire.SENDER, null), options, mail);
     }
 
     private static DkimKey key(Path folder, KeyPair pair) throws IOException {

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.smtp.outbox.internal.Payloads;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
@@ -43,7 +44,7 @@ final class Wire {
     }
 
     static Mail mail(MessageContent content) {
-        return mail("message", MessageComposer.write(content));
+        return mail("message", Payloads.write(content));
     }
 
     static Mail prebuilt(String source) {

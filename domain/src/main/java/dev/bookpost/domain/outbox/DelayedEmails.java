@@ -19,7 +19,7 @@ public record DelayedEmails(int count, List<Cause> causes) {
     /**
      * One kind of failure that delays emails.
      *
-     * @param kind see {@link WaitRepository.Wait#cause}
+     * @param kind the kind of failure, such as {@code QUOTA}
      * @param reply the commonest, without addresses; empty if none is stored
      */
     public record Cause(String kind, String reply) {}

@@ -2,12 +2,11 @@ package dev.bookpost.domain.outbox;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Passes every call on to another gateway, so that a wrapper overrides only what it changes. To see every email, override
- * {@link #submit} and {@link #submitTogether}. Both {@code send} methods call {@code submit}.
+ * {@link #submit} and {@link #submitTogether}. {@code send} calls {@code submit}.
  */
 @NullMarked
 public abstract class ForwardingGateway implements MailGateway {
@@ -21,12 +20,7 @@ public abstract class ForwardingGateway implements MailGateway {
 
     @Override
     public SendOutcome send(Mail mail) {
-        return send(mail, () -> false);
-    }
-
-    @Override
-    public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
-        return submit(new SendRequest(mail, mayKeepWaiting)).outcome();
+        return submit(new SendRequest(mail, () -> false)).outcome();
     }
 
     @Override

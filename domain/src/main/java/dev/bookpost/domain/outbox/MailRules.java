@@ -1,5 +1,13 @@
 package dev.bookpost.domain.outbox;
 
+import static dev.bookpost.domain.outbox.Transitions.counted;
+import static dev.bookpost.domain.outbox.Transitions.ended;
+import static dev.bookpost.domain.outbox.Transitions.failingFrom;
+import static dev.bookpost.domain.outbox.Transitions.leasedTo;
+import static dev.bookpost.domain.outbox.Transitions.markedUncertain;
+import static dev.bookpost.domain.outbox.Transitions.publishedFor;
+import static dev.bookpost.domain.outbox.Transitions.rejected;
+
 import dev.bookpost.domain.outbox.SendOutcome.*;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
@@ -46,36 +54,36 @@ public record MailRules(
     public MailProgress onClaim(Mail mail, UUID lease, boolean ignoresSuppression) {
         // The lease of a lost mail ran out: its sender vanished, perhaps after the relay had accepted the mail.
         boolean lost = mail.isLeased();
-        MailProgress progress = lost ? mail.progress().markedUncertain() : mail.progress();
+        MailProgress progress = lost ? markedUncertain(mail.progress()) : mail.progress();
         if (mail.isExpired()) {
-            return progress.ended(MailState.EXPIRED, null);
+            return ended(progress, MailState.EXPIRED, null);
         }
         if (mail.suppressed() && !ignoresSuppression) {
-            return progress.ended(MailState.DISCARDED, Reason.SUPPRESSED);
+            return ended(progress, MailState.DISCARDED, Reason.SUPPRESSED);
         }
         if (lost) {
             // The mail may be why its sender vanished. It dies when lost at the limit, not on reaching it: a neighbour
             // of the guilty mail gets one more chance.
             return progress.attempts() >= maxAttempts || policy.holdUncertain().contains(mail.kind())
-                    ? progress.ended(MailState.DEAD, Reason.LOST)
-                    : progress.counted().leasedTo(lease, leaseLength);
+                    ? ended(progress, MailState.DEAD, Reason.LOST)
+                    : leasedTo(counted(progress), lease, leaseLength);
         }
         return progress.attempts() > maxAttempts
-                ? progress.ended(MailState.DEAD, Reason.ATTEMPTS) // the limit was lowered
-                : progress.leasedTo(lease, leaseLength);
+                ? ended(progress, MailState.DEAD, Reason.ATTEMPTS) // the limit was lowered
+                : leasedTo(progress, lease, leaseLength);
     }
 
     /** What becomes of a leased mail after an attempt. */
     public MailProgress onOutcome(Mail mail, SendOutcome outcome, boolean relayIsAtFault) {
         MailProgress progress = mail.progress();
         return switch (outcome) {
-            case Delivered delivered -> progress.ended(MailState.SENT, null);
-            case Published published -> progress.publishedFor(checkPublicationAfter);
-            case Unreachable unreachable when policy.countAllFailures() -> retryOrDie(progress.counted());
-            case Unsendable unsendable when policy.countAllFailures() -> retryOrDie(progress.counted());
+            case Delivered delivered -> ended(progress, MailState.SENT, null);
+            case Published published -> publishedFor(progress, checkPublicationAfter);
+            case Unreachable unreachable when policy.countAllFailures() -> retryOrDie(counted(progress));
+            case Unsendable unsendable when policy.countAllFailures() -> retryOrDie(counted(progress));
             case Unreachable unreachable -> progress.waitingFor(Duration.ZERO);
             case NotStarted notStarted -> progress.waitingFor(Duration.ZERO);
-            case Unsendable unsendable -> progress.counted().ended(MailState.DEAD, Reason.UNSENDABLE);
+            case Unsendable unsendable -> ended(counted(progress), MailState.DEAD, Reason.UNSENDABLE);
             case Rejected rejected -> onRejection(mail, rejected, relayIsAtFault);
         };
     }
@@ -86,7 +94,7 @@ public record MailRules(
         if (policy.countAllFailures() || (uncertain && policy.holdUncertain().contains(mail.kind()))) {
             return onOutcome(mail, outcome, false);
         }
-        return waitOrGiveUp(mail, uncertain ? mail.progress().markedUncertain() : mail.progress(), delay);
+        return waitOrGiveUp(mail, uncertain ? markedUncertain(mail.progress()) : mail.progress(), delay);
     }
 
     /** What becomes of an email that is not attempted, because others like it are failing. */
@@ -95,9 +103,9 @@ public record MailRules(
     }
 
     private static MailProgress waitOrGiveUp(Mail mail, MailProgress progress, Duration delay) {
-        MailProgress failing = progress.rejected(mail.readAt());
+        MailProgress failing = rejected(progress, mail.readAt());
         return failingFor(mail, failing).compareTo(GIVE_UP_AFTER) > 0
-                ? failing.ended(MailState.DEAD, Reason.GIVEN_UP)
+                ? ended(failing, MailState.DEAD, Reason.GIVEN_UP)
                 : failing.waitingFor(delay);
     }
 
@@ -110,7 +118,7 @@ public record MailRules(
     public MailProgress onOwnRejection(Mail mail, Rejected rejected, int earlier) {
         MailProgress progress = mail.progress();
         while (rejected.cause() == RejectionCause.OTHER && progress.attempts() < Math.min(earlier, maxAttempts - 2)) {
-            progress = progress.counted();
+            progress = counted(progress);
         }
         return onOutcome(mail.with(progress), rejected, false);
     }
@@ -124,7 +132,7 @@ public record MailRules(
     public static Optional<MailProgress> onReportedAcceptance(Mail mail, Instant reportedAt) {
         return isBeforeRequeue(mail, reportedAt)
                 ? Optional.empty()
-                : Optional.of(mail.progress().ended(MailState.SENT, null));
+                : Optional.of(ended(mail.progress(), MailState.SENT, null));
     }
 
     /**
@@ -143,10 +151,10 @@ public record MailRules(
         MailProgress certain = new MailProgress(
                 was.state(), null, null, Duration.ZERO, was.attempts(), was.failingSince(), false);
         if (failure.forGood() != null || was.state() == MailState.DEAD) {
-            return Optional.of(certain.ended(MailState.DEAD, failure.forGood() == null ? Reason.ATTEMPTS : failure.forGood()));
+            return Optional.of(ended(certain, MailState.DEAD, failure.forGood() == null ? Reason.ATTEMPTS : failure.forGood()));
         }
         boolean counts = mail.isLeased() && (failure.cause() == RejectionCause.OTHER || policy.countAllFailures());
-        return Optional.of(counts ? retryOrDie(certain.counted()) : certain.waitingFor(retryDelay));
+        return Optional.of(counts ? retryOrDie(counted(certain)) : certain.waitingFor(retryDelay));
     }
 
     private static boolean isBeforeRequeue(Mail mail, Instant at) {
@@ -157,18 +165,18 @@ public record MailRules(
     /** Ends an email that cannot be loaded or written. If it was accepted, it becomes uncertain, as a warning not to requeue it. */
     public static MailProgress onUnusable(Mail mail) {
         MailProgress progress = mail.progress();
-        return (progress.state() == MailState.SENT ? progress.markedUncertain() : progress)
-                .ended(MailState.DEAD, Reason.UNSENDABLE);
+        return ended(progress.state() == MailState.SENT ? markedUncertain(progress) : progress,
+                MailState.DEAD, Reason.UNSENDABLE);
     }
 
     private MailProgress onRejection(Mail mail, Rejected rejected, boolean relayIsAtFault) {
         MailProgress progress = startsGreylisting(mail, rejected)
-                ? mail.progress().failingFrom(mail.readAt())
-                : mail.progress().rejected(mail.readAt());
+                ? failingFrom(mail.progress(), mail.readAt())
+                : rejected(mail.progress(), mail.readAt());
         if (rejected.uncertain()) {
-            progress = progress.markedUncertain(); // and counted in any case, or it could arrive again and again
+            progress = markedUncertain(progress); // and counted in any case, or it could arrive again and again
             if (policy.holdUncertain().contains(mail.kind())) {
-                return progress.counted().ended(MailState.DEAD, Reason.ATTEMPTS);
+                return ended(counted(progress), MailState.DEAD, Reason.ATTEMPTS);
             }
         } else if (rejected.cause() == RejectionCause.MISSING_KEY) {
             return mail.progress().waitingFor(retryDelay); // nothing was attempted, and another process may have it
@@ -177,9 +185,9 @@ public record MailRules(
         } else if (!policy.countAllFailures() && relayIsAtFault) {
             return waitForRelay(mail, progress);
         }
-        progress = progress.counted();
+        progress = counted(progress);
         if (rejected.forGood() != null && !policy.countAllFailures()) {
-            return progress.ended(MailState.DEAD, rejected.forGood());
+            return ended(progress, MailState.DEAD, rejected.forGood());
         }
         return retryOrDie(progress);
     }
@@ -210,7 +218,7 @@ public record MailRules(
     private MailProgress retryOrDie(MailProgress counted) {
         return counted.attempts() < maxAttempts
                 ? counted.waitingFor(policy.backoff().delay(retryDelay, counted.attempts()))
-                : counted.ended(MailState.DEAD, Reason.ATTEMPTS);
+                : ended(counted, MailState.DEAD, Reason.ATTEMPTS);
     }
 
     private static Duration failingFor(Mail mail, MailProgress progress) {

@@ -3,7 +3,6 @@ package dev.bookpost.domain.outbox;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -39,15 +38,6 @@ public record MessageContent(
         attachments = List.copyOf(requireNonNullElse(attachments, List.of()));
     }
 
-    /** Whether the HTML shows the attachment with this name as an inline image, by referring to {@code cid:name}. */
-    public static boolean isInline(String name, @Nullable String html) {
-        return html != null
-                && html.contains("cid:" + name)
-                && Pattern.compile("cid:" + Pattern.quote(name) + "(?=[\"')>\\s])")
-                        .matcher(html)
-                        .find();
-    }
-
     /**
      * A custom header, or the To or Cc header of an email with names or several recipients.
      *
@@ -57,7 +47,7 @@ public record MessageContent(
     public record Header(String name, String value) {}
 
     /**
-     * An attached file, or an {@linkplain MessageContent#isInline inline image}.
+     * An attached file, or an inline image if the HTML refers to {@code cid:} and its name.
      *
      * @param name the file name
      * @param contentType the MIME type, such as {@code application/pdf}
@@ -65,10 +55,7 @@ public record MessageContent(
      */
     public record Attachment(String name, String contentType, String base64) {}
 
-    /** The stored form. Its only key tells it apart from the payloads of templates, whatever the email's kind. */
-    public record Payload(MessageContent message) {}
-
-    /** Whether the email's payload has this form. */
+    /** Whether an application enqueued the email, so that it has such contents. The booking service's emails do not. */
     public static boolean isPayloadOf(Mail mail) {
         return mail.contents().startsWith("{\"message\":");
     }

@@ -95,7 +95,7 @@ public interface OutboxStore extends OutboxTransactions, OperatorTransactions {
 
     /** Returns the state of the primary provider and then of the fallback, as running dispatchers report them. */
     default List<ProviderStatus> providers() {
-        return ProviderStatus.combine(call(outbox -> outbox.deliveries().reports()));
+        return ProviderStatuses.combine(call(outbox -> outbox.deliveries().reports()));
     }
 
     /** Returns the emails that a failure is delaying. */

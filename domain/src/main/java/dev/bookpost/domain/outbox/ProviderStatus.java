@@ -1,10 +1,6 @@
 package dev.bookpost.domain.outbox;
 
 import java.time.Instant;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,27 +28,4 @@ public record ProviderStatus(
         RelayState state,
         boolean active,
         Instant since,
-        @Nullable String lastError) {
-    private static final Comparator<ProviderStatus> BY_SEVERITY = Comparator.comparingInt(
-                    (ProviderStatus status) -> status.state().severity())
-            .thenComparing(ProviderStatus::since, Comparator.reverseOrder());
-
-    /**
-     * Combines the reports of several dispatchers into one for the primary, followed by one for the fallback if there is
-     * any. Each has the worst state, and is active if any dispatcher uses it.
-     */
-    public static List<ProviderStatus> combine(List<ProviderStatus> reports) {
-        return Stream.of(false, true)
-                .map(role -> reports.stream()
-                        .filter(report -> report.fallback() == role)
-                        .toList())
-                .filter(alike -> !alike.isEmpty())
-                .map(alike -> Collections.max(alike, BY_SEVERITY)
-                        .withActive(alike.stream().anyMatch(ProviderStatus::active)))
-                .toList();
-    }
-
-    private ProviderStatus withActive(boolean isActive) {
-        return new ProviderStatus(name, fallback, state, isActive, since, lastError);
-    }
-}
+        @Nullable String lastError) {}

@@ -11,7 +11,9 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param idempotencyKey lets a provider recognise a repeat; it changes after a definite failure, which the provider could
  *     otherwise replay, but never once the email may have been accepted
- * @param mayKeepWaiting see {@link MailGateway#send(Mail, BooleanSupplier)}
+ * @param mayKeepWaiting whether a gateway that has handed over the whole message may wait for the reply beyond the send
+ *     deadline. It turns false when the lease cannot be renewed or the process is stopping, and the gateway must then give up
+ *     within a second
  */
 @NullMarked
 public record SendRequest(Mail mail, String idempotencyKey, BooleanSupplier mayKeepWaiting) {

@@ -19,14 +19,6 @@ public record TrackedMail(
         MailState state, Reason reason, int attempts, boolean uncertain,
         Instant enqueuedAt, Instant nextAttemptAt, Instant finishedAt, List<Attempt> log, Bounce bounce, Instant dueAt, String referenceText) {
 
-    public TrackedMail(
-            UUID id, long seq, String kind, UUID reference, String group, String recipient, Locale locale,
-            MailState state, Reason reason, int attempts, boolean uncertain, Instant enqueuedAt, Instant nextAttemptAt,
-            Instant finishedAt, List<Attempt> log) {
-        this(id, seq, kind, reference, group, recipient, locale, state, reason, attempts, uncertain, enqueuedAt,
-                nextAttemptAt, finishedAt, log, null, enqueuedAt, null);
-    }
-
     /** Whether the mail server accepted the email but could not deliver it. A complaint means that it arrived. */
     public boolean bounced() {
         return bounce != null && bounce.type() != BounceType.COMPLAINT;

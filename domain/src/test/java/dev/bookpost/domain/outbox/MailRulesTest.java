@@ -111,13 +111,13 @@ class MailRulesTest {
 
     @Test
     void a_throttled_email_is_due_again_sooner_when_the_sender_is_paced() {
-        MailProgress failing = leased(0).failingFrom(NOW.minusSeconds(20));
+        MailProgress failing = Transitions.failingFrom(leased(0), NOW.minusSeconds(20));
         Rejected forThisRecipient = new Rejected(REPLY, null, false, false, RejectionCause.RATE_LIMIT, true);
 
         assertThat(after(failing, Rejected.because(RejectionCause.RATE_LIMIT, REPLY)).delay()).hasMillis(200);
         assertThat(after(failing, forThisRecipient).delay()).hasSeconds(2);
 
-        MailProgress failingLong = leased(0).failingFrom(NOW.minus(Duration.ofHours(1)));
+        MailProgress failingLong = Transitions.failingFrom(leased(0), NOW.minus(Duration.ofHours(1)));
         assertThat(after(failingLong, Rejected.because(RejectionCause.RATE_LIMIT, REPLY)).delay()).hasMinutes(6);
     }
 

@@ -10,8 +10,8 @@ import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import dev.bookpost.smtp.outbox.ApplicationComposer;
 import dev.bookpost.smtp.outbox.ImapBounceSource;
-import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.internal.StoredTraces;
@@ -49,7 +49,7 @@ record LibraryWiring(
         return new ProviderWiring(
                 sending.providers(),
                 options,
-                new MessageComposer(sending.defaultFrom(), sending.fromName(), sending.spellings()),
+                new ApplicationComposer(sending.defaultFrom(), sending.fromName(), sending.spellings()),
                 sending.from(),
                 key(),
                 store,

@@ -4,9 +4,10 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.internal.providers.TestEmail;
 import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
 import dev.bookpost.domain.outbox.internal.runtime.IncompatibleLibraryError;
-import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.ApplicationComposer;
 import dev.bookpost.smtp.outbox.MessageOptions;
 import dev.bookpost.smtp.outbox.MessageWriter;
+import dev.bookpost.smtp.outbox.internal.Payloads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +45,7 @@ final class MailLibraryCheck {
     }
 
     private static void compose(List<Mail> samples) {
-        MessageWriter writer = MessageWriter.withDates(new MessageComposer(null, null), null, MessageOptions.NONE);
+        MessageWriter writer = MessageWriter.withDates(new ApplicationComposer(null, null), null, MessageOptions.NONE);
         try {
             for (Mail sample : samples) {
                 writer.write(sample, bytes -> bytes.length);
@@ -66,8 +67,7 @@ final class MailLibraryCheck {
     }
 
     private static Mail stored(OutgoingEmail email) {
-        String payload =
-                MessageComposer.write(ValidatedEmails.of(email).getFirst().content());
+        String payload = Payloads.write(ValidatedEmails.of(email).getFirst().content());
         return TestEmail.unstored(new UUID(0, 0), "sample", "to@example.com", Locale.ENGLISH, payload);
     }
 }

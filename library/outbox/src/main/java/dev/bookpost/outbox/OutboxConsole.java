@@ -10,7 +10,7 @@ import dev.bookpost.http.outbox.internal.standalone.PasswordGate;
 import dev.bookpost.http.outbox.internal.standalone.StandaloneConsole;
 import dev.bookpost.http.outbox.internal.standalone.StandaloneTexts;
 import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
-import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.ApplicationComposer;
 import dev.bookpost.wiring.outbox.internal.EmailPreviews;
 import dev.bookpost.wiring.outbox.internal.TestEmails;
 import java.io.IOException;
@@ -239,7 +239,7 @@ public final class OutboxConsole {
         return new StandaloneConsole.Backend(
                 outbox::operationsOf,
                 new EmailPreviews(
-                        new MessageComposer(sender, sending.fromName()),
+                        new ApplicationComposer(sender, sending.fromName()),
                         outbox.wiring().key()),
                 sender == null ? List.of("to", "from") : List.of("to"),
                 (addresses, language) -> new TestEmails(

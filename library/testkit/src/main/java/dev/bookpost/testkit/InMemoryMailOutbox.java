@@ -18,7 +18,7 @@ import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.ValidatedEmails;
-import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.internal.Payloads;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,7 +107,7 @@ public final class InMemoryMailOutbox implements MailOutbox {
                 message.dueAt(),
                 message.expiresAt(),
                 message.bulk());
-        UUID id = store.add(mail, MessageComposer.write(message.content()));
+        UUID id = store.add(mail, Payloads.write(message.content()));
         entries.put(id, new Entry(id, entries.size(), message, store.now()));
         return id;
     }

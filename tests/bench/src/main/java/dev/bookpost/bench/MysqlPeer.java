@@ -12,7 +12,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.ApplicationComposer;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
@@ -92,7 +92,7 @@ final class MysqlPeer {
         SmtpMailGateway gateway = new SmtpMailGateway(
                 relay,
                 from,
-                new MessageComposer(from, null),
+                new ApplicationComposer(from, null),
                 defaults.sendDeadline(),
                 SmtpOptions.DEFAULT,
                 SmtpProvider.of(relay));

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.kagkarlsson.scheduler.serializer.Serializer;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.outbox.ValidatedEmails;
-import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.internal.Payloads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -84,8 +84,8 @@ final class MysqlSender implements AutoCloseable {
 
     /** The keys ascend like the outbox's, because random ones would scatter db-scheduler's reads and writes. */
     private void addTasks(Connection connection, int emails) throws SQLException {
-        byte[] task = Serializer.DEFAULT_JAVA_SERIALIZER.serialize(MessageComposer.write(
-                ValidatedEmails.of(MysqlPeer.email()).getFirst().content()));
+        byte[] task = Serializer.DEFAULT_JAVA_SERIALIZER.serialize(
+                Payloads.write(ValidatedEmails.of(MysqlPeer.email()).getFirst().content()));
         backlogNumber++;
         try (PreparedStatement insert = connection.prepareStatement(ADD_TASK)) {
             connection.setAutoCommit(false);

@@ -13,7 +13,7 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.ValidatedEmails;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
-import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.internal.Payloads;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -121,7 +121,7 @@ final class OutboxBench {
                 .text("Thanks for signing up. ".repeat(20))
                 .reference("user:42");
         String payload =
-                MessageComposer.write(ValidatedEmails.of(email.get()).getFirst().content());
+                Payloads.write(ValidatedEmails.of(email.get()).getFirst().content());
         List<Double> library = new ArrayList<>();
         List<Double> plain = new ArrayList<>();
         for (int i = 0; i < times; i++) {

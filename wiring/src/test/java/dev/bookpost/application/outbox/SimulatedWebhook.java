@@ -4,6 +4,7 @@ import dev.bookpost.application.outbox.internal.AlertingProcess;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.ProviderStatuses;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -62,7 +63,7 @@ final class SimulatedWebhook {
     }
 
     private List<ProviderStatus> providers() {
-        return ProviderStatus.combine(simulation.store.providerReports.values().stream()
+        return ProviderStatuses.combine(simulation.store.providerReports.values().stream()
                 .flatMap(List::stream)
                 .toList());
     }

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Sends emails through a provider's HTTP API. */
@@ -41,12 +40,7 @@ public final class ApiGateway implements MailGateway, AutoCloseable {
 
     @Override
     public SendOutcome send(Mail mail) {
-        return send(mail, () -> false);
-    }
-
-    @Override
-    public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
-        return submit(new SendRequest(mail, mayKeepWaiting)).outcome();
+        return submit(new SendRequest(mail, () -> false)).outcome();
     }
 
     @Override

@@ -49,6 +49,14 @@ public final class Payloads {
 
     private Payloads() {}
 
+    /** Returns the email's payload, unless it is one that is rendered from a template. */
+    public static String of(Mail mail) throws IOException {
+        if (!MessageContent.isPayloadOf(mail)) {
+            throw new IOException("Emails of kind " + mail.kind() + " need another composer");
+        }
+        return mail.contents();
+    }
+
     /** Returns the part that holds the message. */
     public static String write(MessageContent content) {
         return toJson("message", json -> writeFields(json, content));

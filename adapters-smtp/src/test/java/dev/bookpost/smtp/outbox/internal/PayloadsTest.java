@@ -43,7 +43,7 @@ class PayloadsTest {
         for (MessageContent content : List.of(full, empty)) {
             String json = Payloads.write(content);
 
-            assertThat(json).isEqualTo(mapper.writeValueAsString(new MessageContent.Payload(content)));
+            assertThat(json).isEqualTo(mapper.writeValueAsString(Map.of("message", content)));
             assertThat(Payloads.read(json)).isEqualTo(content);
         }
     }

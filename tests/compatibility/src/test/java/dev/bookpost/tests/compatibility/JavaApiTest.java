@@ -1,12 +1,19 @@
 package dev.bookpost.tests.compatibility;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.SimpleConditionEvent.violated;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.smtp.outbox.Relay;
+import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ConditionEvents;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
 import dev.bookpost.tests.architecture.ProductionClasses;
-import dev.bookpost.tests.compatibility.internal.Hidden;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -18,21 +25,29 @@ import org.junit.jupiter.api.Test;
 public class JavaApiTest {
 
     private static final JavaApi API = new JavaApi(ProductionClasses.ALL.stream()
-            .filter(type -> !ProductionClasses.isGenerated(type))
+            .filter(type -> ApiTypes.includes(type.getName()))
             .map(JavaClass::reflect));
 
+    private static final ArchCondition<JavaClass> MENTION_ONLY_LISTED_TYPES =
+            new ArchCondition<>("mention only listed types") {
+                @Override
+                public void check(JavaClass type, ConditionEvents events) {
+                    typesInSignatures(type)
+                            .filter(used -> used.getName().startsWith("dev.bookpost.") && !isApi(used))
+                            .distinct()
+                            .forEach(
+                                    used -> events.add(violated(type, type.getName() + " mentions " + used.getName())));
+                }
+            };
+
     /** Breaks the rules below. */
-    public abstract static class Offender implements Supplier<Hidden> {
-        protected abstract List<Hidden> hidden();
+    public abstract static class Offender implements Supplier<Transactions> {
+        protected abstract List<Transaction> hidden();
     }
 
-    /** Has only marked members. */
-    public abstract static class Marked {
-        @Internal
-        public Marked(Hidden hidden) {}
-
-        @Internal
-        public abstract Hidden hidden();
+    @Test
+    void every_listed_type_is_public() {
+        assertThat(ApiTypes.NAMES).map(ProductionClasses.ALL::get).allMatch(JavaApiTest::isApi);
     }
 
     @Test
@@ -48,41 +63,47 @@ public class JavaApiTest {
     }
 
     @Test
-    void no_signature_exposes_an_internal_type() {
-        assertThat(API.exposedInternals()).isEmpty();
-    }
-
-    @Test
-    void internal_types_are_not_api() {
-        assertThat(new JavaApi(Stream.of(Hidden.class)).entries()).isEmpty();
-    }
-
-    @Test
-    void marked_members_are_not_api_but_must_not_be_abstract() {
-        JavaApi api = new JavaApi(Stream.of(Marked.class));
-        String name = "tests.compatibility.JavaApiTest$Marked";
-
-        assertThat(api.entries()).containsExactly(name + " class", name + " extensible");
-        assertThat(api.exposedInternals()).isEmpty();
-        assertThat(api.newAbstractMethods(Set.of(name + " extensible")))
-                .containsExactly(name + " hidden(): tests.compatibility.internal.Hidden");
-    }
-
-    @Test
-    void all_constants_of_an_enum_and_all_components_of_a_record_form_one_entry() {
-        assertThat(new JavaApi(Stream.of(Relay.class, Relay.Security.class)).entries())
-                .contains(
-                        "smtp.outbox.Relay$Security constants [NONE, STARTTLS, TLS]",
-                        "smtp.outbox.Relay components [host, port, security, user, password]");
+    void no_listed_signature_mentions_an_unlisted_type() {
+        classes()
+                .that(describe("are API", JavaApiTest::isApi))
+                .should(MENTION_ONLY_LISTED_TYPES)
+                .check(ProductionClasses.ALL);
     }
 
     @Test
     void an_offender_is_reported() {
-        JavaApi api = new JavaApi(Stream.of(Offender.class));
         String name = "tests.compatibility.JavaApiTest$Offender";
-        String method = name + " protected hidden(): List<tests.compatibility.internal.Hidden>";
-        assertThat(api.exposedInternals())
-                .containsExactly(method, name + " is function.Supplier<tests.compatibility.internal.Hidden>");
-        assertThat(api.newAbstractMethods(Set.of(name + " extensible"))).containsExactly(method);
+
+        assertThat(classes()
+                        .should(MENTION_ONLY_LISTED_TYPES)
+                        .evaluate(new ClassFileImporter().importClasses(Offender.class))
+                        .getFailureReport()
+                        .getDetails())
+                .containsExactlyInAnyOrder(
+                        Offender.class.getName() + " mentions " + Transactions.class.getName(),
+                        Offender.class.getName() + " mentions " + Transaction.class.getName());
+        assertThat(new JavaApi(Stream.of(Offender.class)).newAbstractMethods(Set.of(name + " extensible")))
+                .singleElement()
+                .asString()
+                .startsWith(name + " protected hidden()");
+    }
+
+    private static boolean isApi(JavaClass type) {
+        return type.getModifiers().contains(JavaModifier.PUBLIC)
+                && type.getEnclosingClass().map(JavaApiTest::isApi).orElseGet(() -> ApiTypes.includes(type.getName()));
+    }
+
+    private static Stream<JavaClass> typesInSignatures(JavaClass type) {
+        List<JavaMember> members = type.getMembers().stream()
+                .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC)
+                        || member.getModifiers().contains(JavaModifier.PROTECTED))
+                .toList();
+        Stream<JavaClass> supertypes = Stream.concat(type.getSuperclass().stream(), type.getInterfaces().stream())
+                .flatMap(parent -> parent.getAllInvolvedRawTypes().stream());
+        Stream<JavaClass> exceptions = type.getCodeUnits().stream()
+                .filter(members::contains)
+                .flatMap(method -> method.getExceptionTypes().stream());
+        Stream<JavaClass> declared = members.stream().flatMap(member -> member.getAllInvolvedRawTypes().stream());
+        return Stream.concat(supertypes, Stream.concat(declared, exceptions));
     }
 }

@@ -2,12 +2,16 @@ package dev.bookpost.tests.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.tests.compatibility.PackagedJars;
+import dev.bookpost.tests.install.Shell;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
@@ -22,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class SnippetsTest {
+
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     private static final String IMPORTS = """
             com.sun.net.httpserver dev.bookpost.bootstrap dev.bookpost.domain.outbox dev.bookpost.outbox dev.bookpost.spring
@@ -82,20 +88,15 @@ class SnippetsTest {
     @TempDir
     Path classes;
 
-    private List<String> errorsIn(List<Page> pages) {
+    private List<String> errorsIn(List<Page> pages, String classPath) {
         List<Snippet> snippets = new ArrayList<>();
         pages.forEach(page -> page.blocks().stream()
                 .filter(block -> block.language().equals("java"))
                 .forEach(block -> snippets.add(new Snippet(page.name(), block, snippets.size()))));
         assertThat(snippets).isNotEmpty();
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
-        List<String> options = List.of(
-                "-proc:none",
-                "-Xlint:deprecation,removal",
-                "-d",
-                classes.toString(),
-                "-cp",
-                System.getProperty("java.class.path"));
+        List<String> options =
+                List.of("-proc:none", "-Xlint:deprecation,removal", "-d", classes.toString(), "-cp", classPath);
         ToolProvider.getSystemJavaCompiler()
                 .getTask(null, null, diagnostics, options, null, snippets)
                 .call();
@@ -112,7 +113,24 @@ class SnippetsTest {
 
     @Test
     void every_java_block_compiles_and_uses_nothing_deprecated() throws IOException {
-        assertThat(errorsIn(Page.all())).isEmpty();
+        assertThat(errorsIn(Page.all(), CLASS_PATH)).isEmpty();
+    }
+
+    /** The service's recipe needs {@code bootstrap}, which is in no published jar. */
+    @Test
+    void every_java_block_of_the_released_manual_compiles_with_the_packaged_jars() throws IOException {
+        List<String> jars = new ArrayList<>();
+        for (String module : List.of("outbox", "spring-boot-starter", "testkit")) {
+            jars.add(PackagedJars.of(module).toString());
+        }
+        Stream.of(CLASS_PATH.split(File.pathSeparator))
+                .filter(entry -> !Path.of(entry).startsWith(Shell.PROJECT)
+                        || Path.of(entry).startsWith(Shell.PROJECT.resolve("bootstrap")))
+                .forEach(jars::add);
+        Page released = Page.read(Shell.PROJECT.resolve("tests/compatibility/src/test/resources/released/manual.md"));
+
+        assertThat(errorsIn(List.of(released), String.join(File.pathSeparator, jars)))
+                .isEmpty();
     }
 
     /** Otherwise a block of Java could escape the compiler. */

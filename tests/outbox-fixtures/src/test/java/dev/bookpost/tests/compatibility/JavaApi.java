@@ -1,32 +1,24 @@
 package dev.bookpost.tests.compatibility;
 
-import dev.bookpost.domain.outbox.internal.Internal;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes what other people's code can call, extend or implement. Packages named {@code internal} and members marked {@link Internal} are not API. */
+/** Describes what an application can call, extend or implement. */
 final class JavaApi {
-
-    private static final Pattern INTERNAL = Pattern.compile("\\binternal\\.");
 
     private final List<Class<?>> types;
 
     JavaApi(Stream<Class<?>> classes) {
-        types = classes.filter(JavaApi::isPublic)
-                .filter(type -> !INTERNAL.matcher(type.getName()).find())
-                .toList();
+        types = classes.filter(JavaApi::isPublic).toList();
     }
 
     List<String> entries() {
@@ -35,23 +27,11 @@ final class JavaApi {
                 .toList();
     }
 
-    /** Returns the signatures that mention an internal type. */
-    List<String> exposedInternals() {
-        Stream<String> typeArguments = types.stream()
-                .flatMap(type -> Stream.concat(
-                                Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()))
-                        .map(parent -> entry(type, "is " + parent.getTypeName())));
-        return Stream.concat(entries().stream(), typeArguments)
-                .filter(INTERNAL.asPredicate())
-                .distinct()
-                .toList();
-    }
-
-    /** Returns the methods that an existing subclass of a released type would lack. Marking one does not excuse it. */
+    /** Returns the methods that an existing subclass of a released type would lack. */
     List<String> newAbstractMethods(Set<String> released) {
         return types.stream()
                 .filter(type -> released.contains(entry(type, "extensible")))
-                .flatMap(type -> accessibleMembers(type, Class::getMethods, Class::getDeclaredMethods)
+                .flatMap(type -> members(type, Class::getMethods, Class::getDeclaredMethods)
                         .filter(method -> Modifier.isAbstract(method.getModifiers()))
                         .map(method -> entry(type, signature(method))))
                 .filter(method -> !released.contains(method))
@@ -63,19 +43,6 @@ final class JavaApi {
         features.add(type.isInterface() ? "interface" : "class");
         if (isExtensible(type)) {
             features.add("extensible");
-        }
-        // Each list is one entry, because an addition breaks other people's exhaustive switches and record patterns.
-        if (type.isEnum()) {
-            features.add("constants "
-                    + Stream.of(type.getEnumConstants())
-                            .map(constant -> ((Enum<?>) constant).name())
-                            .toList());
-        }
-        if (type.isRecord()) {
-            features.add("components "
-                    + Stream.of(type.getRecordComponents())
-                            .map(RecordComponent::getName)
-                            .toList());
         }
         supertypes(type)
                 .filter(parent -> parent != Object.class)
@@ -98,19 +65,8 @@ final class JavaApi {
         return features;
     }
 
-    private static <M extends Member & AnnotatedElement> Stream<M> members(
-            Class<?> type, Function<Class<?>, M[]> publicOnes, Function<Class<?>, M[]> declared) {
-        return accessibleMembers(type, publicOnes, declared).filter(member -> !isMarkedInternal(member));
-    }
-
-    /** Compares names, because a packaged jar has its own copy of the annotation. */
-    private static boolean isMarkedInternal(AnnotatedElement member) {
-        return Stream.of(member.getAnnotations())
-                .anyMatch(mark -> mark.annotationType().getName().equals(Internal.class.getName()));
-    }
-
     /** Returns the public members, and the protected ones if the type can be extended. */
-    private static <M extends Member> Stream<M> accessibleMembers(
+    private static <M extends Member> Stream<M> members(
             Class<?> type, Function<Class<?>, M[]> publicOnes, Function<Class<?>, M[]> declared) {
         Stream<M> protectedOnes = Stream.concat(Stream.of(type), supertypes(type))
                 .filter(owner -> isExtensible(type))

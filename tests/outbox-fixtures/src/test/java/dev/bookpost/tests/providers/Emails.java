@@ -13,9 +13,10 @@ import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.ValidatedEmails;
 import dev.bookpost.providers.outbox.internal.ApiGateway;
 import dev.bookpost.providers.outbox.internal.ApiProviders;
+import dev.bookpost.smtp.outbox.ApplicationComposer;
 import dev.bookpost.smtp.outbox.Composer;
-import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.internal.Payloads;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ public final class Emails {
 
     public static final EmailAddress SENDER = new EmailAddress("hello@shop.example");
     public static final String ANN = "ann@mail.example";
-    public static final Composer COMPOSER = new MessageComposer(SENDER, "한강 가게");
+    public static final Composer COMPOSER = new ApplicationComposer(SENDER, "한강 가게");
     public static final ComposedEmails COMPOSED = SmtpProviders.emails(COMPOSER, SENDER, SmtpOptions.DEFAULT);
 
     private static final Instant DUE = Instant.parse("2026-12-15T00:12:00Z");
@@ -43,7 +44,7 @@ public final class Emails {
     /** Returns the email to the first recipient. */
     public static Mail of(OutgoingEmail email) {
         NewMessage message = ValidatedEmails.of(email).getFirst();
-        return of("message", message.recipient().value(), MessageComposer.write(message.content()));
+        return of("message", message.recipient().value(), Payloads.write(message.content()));
     }
 
     /** Returns a complete message to Ann, as the starter stores it. */
@@ -53,8 +54,7 @@ public final class Emails {
         return of(
                 "message",
                 ANN,
-                MessageComposer.write(
-                        new MessageContent(null, null, null, null, null, null, List.of(), List.of(), base64)));
+                Payloads.write(new MessageContent(null, null, null, null, null, null, List.of(), List.of(), base64)));
     }
 
     public static Mail of(String kind, String recipient, String contents) {

@@ -7,12 +7,13 @@ import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxStoreException;
+import dev.bookpost.smtp.outbox.ApplicationComposer;
 import dev.bookpost.smtp.outbox.ClockedGateway;
-import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
@@ -102,10 +103,12 @@ class HostFailuresTest extends HostApplication {
         try (SmtpMailGateway gateway = ClockedGateway.of(
                 new Relay("127.0.0.1", provider.port(), Relay.Security.NONE, null, null),
                 sender,
-                new MessageComposer(sender, null),
+                new ApplicationComposer(sender, null),
                 SmtpOptions.DEFAULT,
                 clock::get)) {
-            assertThat(CompletableFuture.supplyAsync(() -> gateway.send(Emails.simple(), mayKeepWaiting)))
+            assertThat(CompletableFuture.supplyAsync(
+                            () -> gateway.submit(new SendRequest(Emails.simple(), mayKeepWaiting))
+                                    .outcome()))
                     .succeedsWithin(Eventually.LONGEST)
                     .isNotInstanceOf(SendOutcome.Delivered.class);
         }

@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
+import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.runtime.IncompatibleLibraryError;
 import dev.bookpost.outbox.OutgoingEmail;
@@ -221,7 +222,10 @@ abstract class GatewayContract {
         send(Emails.simple()); // loads the classes, which can take longer than the deadline
         MailGateway gateway = server.gateway(Emails.COMPOSER, BRIEF);
         server.holdReplies();
-        assertThat(onceReached(() -> gateway.send(Emails.simple(), () -> false), GatewayContract::isUncertain))
+        assertThat(onceReached(
+                        () -> gateway.submit(new SendRequest(Emails.simple(), () -> false))
+                                .outcome(),
+                        GatewayContract::isUncertain))
                 .matches(GatewayContract::isUncertain);
 
         AtomicInteger asked = new AtomicInteger();
@@ -231,7 +235,10 @@ abstract class GatewayContract {
             }
             return true;
         };
-        assertThat(onceReached(() -> gateway.send(Emails.simple(), keepWaiting), outcome -> asked.get() > 0))
+        assertThat(onceReached(
+                        () -> gateway.submit(new SendRequest(Emails.simple(), keepWaiting))
+                                .outcome(),
+                        outcome -> asked.get() > 0))
                 .isInstanceOf(Delivered.class);
     }
 

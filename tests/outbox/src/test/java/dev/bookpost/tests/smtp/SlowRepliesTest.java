@@ -10,6 +10,8 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RetryPolicy;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendReceipt;
+import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.smtp.outbox.ClockedGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.tests.Eventually;
@@ -20,7 +22,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -64,13 +65,13 @@ class SlowRepliesTest extends OutboxFixture {
             }
 
             @Override
-            public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
-                SendOutcome outcome = smtp.send(mail, () -> {
+            public SendReceipt submit(SendRequest request) {
+                SendReceipt receipt = smtp.submit(new SendRequest(request.mail(), () -> {
                     waitChecks.incrementAndGet();
-                    return mayKeepWaiting.getAsBoolean();
-                });
+                    return request.mayKeepWaiting().getAsBoolean();
+                }));
                 endedSends.incrementAndGet();
-                return outcome;
+                return receipt;
             }
         };
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.ApplicationComposer;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import dev.bookpost.testkit.FakeGateway;
@@ -106,7 +106,7 @@ class TextEncodingTest extends HostApplication {
         commit(welcome(ANN).html("a\n"));
         outbox.sendDue();
         Mail mail = gateway.given().getFirst();
-        ComposedEmails emails = SmtpProviders.emails(new MessageComposer(null, null), null, SmtpOptions.DEFAULT);
+        ComposedEmails emails = SmtpProviders.emails(new ApplicationComposer(null, null), null, SmtpOptions.DEFAULT);
 
         assertThat(emails.mime(mail).bytes()).asString(UTF_8).contains("7bit").doesNotContain("base64");
         assertThat(emails.parts(mail).html()).isEqualTo("a\n");

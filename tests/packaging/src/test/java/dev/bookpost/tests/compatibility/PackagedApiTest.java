@@ -1,18 +1,16 @@
 package dev.bookpost.tests.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
 
 /** A class can exist in its module and still be missing from the jar that applications get. It needs the package phase. */
 @Tag("slow")
@@ -20,20 +18,13 @@ class PackagedApiTest {
 
     private static final List<String> MODULES = List.of("outbox", "spring-boot-starter", "testkit");
 
-    @ParameterizedTest
-    @FieldSource("MODULES")
-    void released_signatures_are_still_in_the_jar(String module) throws IOException {
-        try (ZipFile jar = new ZipFile(PackagedJars.of(module).toFile());
-                PackagedClasses loader = new PackagedClasses(PackagedJars.of(module), PackagedJars.of("outbox"))) {
-            JavaApi api = new JavaApi(jar.stream()
-                    .map(ZipEntry::getName)
-                    .filter(name ->
-                            name.matches("dev/bookpost/.*\\.class") && !name.matches(".*/(shaded|generated)/.*"))
-                    .map(loader::loadFile));
-            List<String> entries = api.entries().stream()
-                    .filter(entry -> !entry.contains("shaded."))
-                    .toList();
-            Released.assertKept("packaged-" + module + ".txt", entries);
+    @Test
+    void released_signatures_are_still_in_the_jars() throws IOException {
+        try (PackagedClasses loader = new PackagedClasses()) {
+            JavaApi api = new JavaApi(
+                    ApiTypes.NAMES.stream().map(loader::load).flatMap(type -> Stream.of(type.getNestMembers())));
+
+            assertThat(api.entries()).containsAll(Released.lines("java-api.txt"));
         }
     }
 
@@ -52,13 +43,16 @@ class PackagedApiTest {
     /** Takes Bookpost's classes only from the jars, and everybody else's from the class path. */
     private static final class PackagedClasses extends URLClassLoader {
 
-        PackagedClasses(Path jar, Path library) throws IOException {
-            super(new URL[] {jar.toUri().toURL(), library.toUri().toURL()}, PackagedApiTest.class.getClassLoader());
+        PackagedClasses() throws IOException {
+            super(new URL[0], PackagedApiTest.class.getClassLoader());
+            for (String module : MODULES) {
+                addURL(PackagedJars.of(module).toUri().toURL());
+            }
         }
 
-        Class<?> loadFile(String file) {
+        Class<?> load(String name) {
             try {
-                return loadClass(file.replaceFirst("\\.class$", "").replace('/', '.'));
+                return loadClass(name);
             } catch (ClassNotFoundException e) {
                 throw new AssertionError(e);
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.compatibility.ApiTypes;
 import dev.bookpost.tests.install.Shell;
 import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.smtp.MockProvider;
@@ -14,6 +15,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,15 +177,16 @@ class BundleTest {
     }
 
     @Test
-    void the_javadoc_of_the_outbox_has_exactly_the_selected_types() throws IOException {
-        List<String> selected = Files.readAllLines(Shell.PROJECT.resolve("library/outbox/pom.xml")).stream()
-                .filter(line -> line.matches(".*/[A-Z]\\w+\\.java</include>"))
-                .map(line -> line.replaceAll(".*<include>|\\.java.*", ""))
-                .toList();
+    void the_javadoc_has_exactly_the_types_of_the_api() throws IOException {
+        List<String> documented = new ArrayList<>();
+        for (String artifact : ARTIFACTS) {
+            documented.addAll(names(artifact, "-javadoc.jar", ".html"));
+        }
 
-        assertThat(names("bookpost-outbox", "-javadoc.jar", ".html"))
+        assertThat(documented)
                 .filteredOn(name -> name.matches("(?!.*class-use).*/[A-Z]\\w+"))
-                .containsExactlyInAnyOrderElementsOf(selected);
+                .map(name -> name.replace('/', '.'))
+                .containsExactlyInAnyOrderElementsOf(ApiTypes.NAMES);
     }
 
     @Test

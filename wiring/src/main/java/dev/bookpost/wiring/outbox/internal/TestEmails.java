@@ -8,7 +8,7 @@ import dev.bookpost.domain.outbox.internal.providers.Provider;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.domain.outbox.internal.replies.NoServer;
 import dev.bookpost.providers.outbox.internal.ApiProviders;
-import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.ApplicationComposer;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
@@ -90,7 +90,7 @@ public record TestEmails(
                 ? SmtpProviders.check(url, sender, deadline, smtp, choice::configure, recipient, language)
                 : ApiProviders.check(
                         url,
-                        SmtpProviders.emails(new MessageComposer(sender, null), sender, smtp),
+                        SmtpProviders.emails(new ApplicationComposer(sender, null), sender, smtp),
                         deadline,
                         recipient,
                         language);

@@ -203,7 +203,7 @@ final class MessageParts {
             return null;
         }
         String id = header.strip().replaceAll("^<|>$", "");
-        return !isAttached || MessageContent.isInline(id, html) || ContentIds.isUsedIn(html, id) ? id : null;
+        return !isAttached || ContentIds.isInline(id, html) || ContentIds.isUsedIn(html, id) ? id : null;
     }
 
     private static @Nullable String fileName(MimePart part) throws IOException, MessagingException {

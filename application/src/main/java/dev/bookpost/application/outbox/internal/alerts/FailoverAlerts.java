@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox.internal.alerts;
 
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.ProviderStatuses;
 import dev.bookpost.domain.outbox.RelayState;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,7 @@ final class FailoverAlerts {
     private final Map<String, Boolean> wasActive = new HashMap<>();
     private boolean isConfirmingChange;
 
-    /** Takes the {@link ProviderStatus#combine combined} reports, and whether an email was sent lately. */
+    /** Takes the {@link ProviderStatuses#combine combined} reports, and whether an email was sent lately. */
     List<Alert> check(List<ProviderStatus> providers, boolean isSending, Instant now) {
         isConfirmingChange = false;
         if (providers.size() < 2) {

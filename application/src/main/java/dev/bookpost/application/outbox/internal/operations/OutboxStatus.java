@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorTransactions;
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.ProviderStatuses;
 import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.health.Impact;
@@ -47,7 +48,7 @@ public record OutboxStatus(OperatorTransactions transactions) {
 
     /** Returns the state of the primary provider and then of the fallback, or nothing while no dispatcher runs. */
     public List<ProviderStatus> providers() {
-        return ProviderStatus.combine(
+        return ProviderStatuses.combine(
                 transactions.manage(repository -> repository.deliveries().reports()));
     }
 

@@ -30,4 +30,13 @@ public final class ContentIds {
     public static boolean isUsedIn(@Nullable String html, String contentId) {
         return html != null && URL.matcher(html).results().anyMatch(url -> refersTo(url, contentId));
     }
+
+    /** Whether the HTML shows the attachment with this name as an inline image, by referring to {@code cid:name}. */
+    public static boolean isInline(String name, @Nullable String html) {
+        return html != null
+                && html.contains("cid:" + name)
+                && Pattern.compile("cid:" + Pattern.quote(name) + "(?=[\"')>\\s])")
+                        .matcher(html)
+                        .find();
+    }
 }

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.domain.outbox.internal.providers.Proxies;
 import dev.bookpost.tests.providers.Emails;
@@ -32,7 +33,7 @@ class ConnectionFailuresTest {
         ProviderUrl url = ProviderUrl.parse(TunnelProxy.urlOf(standIn));
         try (ApiGateway gateway =
                 ApiProviders.gateway(url, Emails.COMPOSED, new HttpTransport(proxies, tls, deadline, AMPLE))) {
-            return gateway.send(Emails.simple(), () -> true);
+            return gateway.submit(new SendRequest(Emails.simple(), () -> true)).outcome();
         }
     }
 
