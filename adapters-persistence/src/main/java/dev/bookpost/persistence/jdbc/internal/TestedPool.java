@@ -29,7 +29,7 @@ enum TestedPool {
      */
     record Loan(TestedPool pool, Connection connection, Object handle) {
 
-        /** Makes the pool drop the connection when the borrower closes it. */
+        /** Ends the session, and makes the pool drop the connection when the borrower closes it. */
         void evict() {
             try {
                 switch (pool) {
@@ -37,6 +37,7 @@ enum TestedPool {
                         Object handler =
                                 handle.getClass().getMethod("getHandler").invoke(handle);
                         handler.getClass().getMethod("setFlushOnly").invoke(handler);
+                        connection.unwrap(Connection.class).close();
                     }
                     case HIKARI, DBCP, TOMCAT_DBCP -> {
                         connection.abort(Runnable::run);

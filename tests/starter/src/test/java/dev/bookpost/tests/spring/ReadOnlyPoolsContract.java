@@ -9,6 +9,7 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutboxStoreException;
+import dev.bookpost.persistence.jdbc.internal.ReadOnlyConnections;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
@@ -165,6 +166,22 @@ abstract class ReadOnlyPoolsContract {
 
             application.startSending();
             application.assertSendsOnce("queued@mail.example", "later@mail.example");
+        }
+    }
+
+    /** The starter keeps its reserved connection for as long as that is valid, so marking it for the pool would not replace it. */
+    @ParameterizedTest
+    @MethodSource("pools")
+    void a_connection_that_is_given_up_is_broken_even_before_it_is_returned(Pool kind) throws SQLException {
+        try (TestPool pool = kind.open(createDatabase());
+                Connection reserved = pool.source().getConnection()) {
+            assertThatThrownBy(() -> ReadOnlyConnections.retryingOnAnother(
+                            pool.source(), work -> work.run(reserved), connection -> {
+                                throw new SQLException("cannot execute UPDATE in a read-only transaction", "25006");
+                            }))
+                    .isInstanceOf(SQLException.class);
+
+            assertThatThrownBy(() -> Jdbc.query(reserved, "select 1")).isInstanceOf(SQLException.class);
         }
     }
 
