@@ -12,11 +12,6 @@ public record HttpSettings(
         String host, int port, Integer managementPort, String trustedProxies, int throttleFactor, String publicUrl,
         boolean publicMetrics) {
 
-    /** Also serves health and metrics on the public port. */
-    public HttpSettings withPublicMetrics() {
-        return new HttpSettings(host, port, managementPort, trustedProxies, throttleFactor, publicUrl, true);
-    }
-
     /** A proxy speaks it, not this process. */
     public boolean https() {
         return publicUrl.startsWith("https:");

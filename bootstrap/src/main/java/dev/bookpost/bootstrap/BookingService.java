@@ -24,7 +24,6 @@ import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
-import dev.bookpost.http.legacy.LegacyRoutes;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.http.pages.InboxPages;
 import dev.bookpost.http.pages.internal.PageFeatures;
@@ -118,7 +117,6 @@ final class BookingService {
             Optional<AlertChannelCheck> alerts,
             OwnProcess process) {
         List<HttpExtension> extensions = new ArrayList<>(routes);
-        extensions.add(new LegacyRoutes(useCases));
         PageFeatures features = new PageFeatures(
                 alerts,
                 process,

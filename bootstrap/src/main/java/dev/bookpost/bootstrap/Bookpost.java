@@ -26,8 +26,8 @@ import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
+import dev.bookpost.http.ServerOptions;
 import dev.bookpost.http.internal.DispatcherHealth;
-import dev.bookpost.http.legacy.LegacyServerSettings;
 import dev.bookpost.http.pages.InboxPages.Inbox;
 import dev.bookpost.http.webhooks.internal.WebhookRoutes;
 import dev.bookpost.metrics.outbox.internal.MicrometerMetrics;
@@ -122,8 +122,8 @@ public final class Bookpost implements AutoCloseable {
                 new DispatcherHealth(health::isStuck, () -> stalled.get().value().orElse(false), health::hasUnwrittenResults,
                         settings.roles.contains(ProcessRole.HTTP), wiring.captureMode(),
                         () -> delayed.get().value().orElse(0)));
-        List<HttpExtension> routes = new ArrayList<>(List.of(webhooks, new LegacyServerSettings(
-                settings.legacy.corsOrigins, settings.legacy.httpMaxRequests, settings.legacy.httpMaxConnections)));
+        List<HttpExtension> routes = new ArrayList<>(List.of(webhooks, new ServerOptions(
+                settings.corsOrigins, settings.httpMaxRequests, settings.httpMaxConnections)));
         Optional<AlertChannelCheck> alerts =
                 Optional.ofNullable(adapters.alerts()).map(channel -> new AlertChannelCheck(channel, storage.alerts(), clock));
         if (settings.console.hasPassword()) {
@@ -142,7 +142,7 @@ public final class Bookpost implements AutoCloseable {
     private static BookpostComposer composer(Settings settings, Supplier<byte[]> logo) {
         return new BookpostComposer(
                 settings.mailFrom, requireNonNullElse(settings.mailDomain, settings.mailFrom.domain()),
-                settings.publicUrl, logo, settings.legacy.mailFromName);
+                settings.publicUrl, logo, settings.mailFromName);
     }
 
     /** Comes last: a process that answers must be complete. */
@@ -150,11 +150,11 @@ public final class Bookpost implements AutoCloseable {
             Settings settings, BookingService bookings, Monitoring monitoring, Inbox inbox, List<HttpExtension> routes,
             Optional<AlertChannelCheck> alerts, OwnProcess process) {
         if (settings.managementPort != null) {
-            String host = requireNonNullElse(settings.legacy.managementHost, settings.httpHost);
+            String host = requireNonNullElse(settings.managementHost, settings.httpHost);
             running.add(monitoring.serve(host, settings.managementPort));
         }
         if (settings.roles.contains(ProcessRole.HTTP)) {
-            HttpSettings server = settings.legacy.metrics ? settings.http().withPublicMetrics() : settings.http();
+            HttpSettings server = settings.http();
             http = bookings == null
                     ? running.add(new HttpServer(server, monitoring, routes))
                     : bookings.serve(server, monitoring, inbox, routes, alerts, process);

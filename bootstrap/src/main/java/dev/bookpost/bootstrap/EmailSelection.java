@@ -1,6 +1,5 @@
 package dev.bookpost.bootstrap;
 
-import dev.bookpost.bootstrap.legacy.LegacyValues;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
@@ -34,10 +33,7 @@ final class EmailSelection {
     @Nullable
     String kind;
 
-    @Option(
-            names = "--reason",
-            converter = LegacyValues.DeadReason.class,
-            description = "Why the email is dead: ${COMPLETION-CANDIDATES}.")
+    @Option(names = "--reason", description = "Why the email is dead: ${COMPLETION-CANDIDATES}.")
     @Nullable
     Reason reason;
 

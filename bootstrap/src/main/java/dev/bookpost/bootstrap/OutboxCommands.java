@@ -8,7 +8,7 @@ import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.desk.Mails.Requeued;
 import dev.bookpost.application.desk.internal.StaffOperations;
 import dev.bookpost.application.desk.internal.StudioResends;
-import dev.bookpost.bootstrap.legacy.LegacyValues;
+import dev.bookpost.bootstrap.settings.ReferenceConverter;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Member;
@@ -86,7 +86,7 @@ final class OutboxCommands {
             @Option(names = "--state", description = "One of ${COMPLETION-CANDIDATES}.") MailState state,
             @Option(names = "--kind", description = "Kind of email, such as booking-confirmed.") String kind,
             @Option(names = "--recipient", description = "Address of the recipient.") EmailAddress recipient,
-            @Option(names = "--reference", converter = LegacyValues.Reference.class,
+            @Option(names = "--reference", converter = ReferenceConverter.class,
                     description = "ID of a booking or member, or your own reference.") UUID reference,
             @Option(names = "--since", description = "Earliest enqueue time, such as 2027-03-14T02:30:00Z.") Instant since,
             @Option(names = "--uncertain", defaultValue = "false",

@@ -95,7 +95,7 @@ final class OutboxWiring {
                 .retryDelay(settings.outboxRetryDelay)
                 .countAllFailures(delivery.outboxCountAllFailures)
                 .backoff(delivery.outboxBackoff)
-                .holdUncertain(settings.legacy.outboxHoldUncertain)
+                .holdUncertain(settings.outboxHoldUncertain)
                 .maxPerRecipient(delivery.outboxMaxPerRecipient)
                 .unlimitedRecipients(delivery.outboxUnlimitedRecipients)
                 .retention(settings.historyRetention)
@@ -103,8 +103,8 @@ final class OutboxWiring {
         Optional.ofNullable(delivery.keepContents).ifPresent(options::keepContents);
         Optional.ofNullable(delivery.outboxRetryFor).ifPresent(options::retryFor);
         Optional.ofNullable(delivery.smtpMaxPerSecond).ifPresent(options::maxPerSecond);
-        Optional.ofNullable(settings.legacy.kafkaRepublishAfter).ifPresent(options::checkPublicationAfter);
-        Optional.ofNullable(settings.legacy.kafkaInFlight).ifPresent(options::publishers);
+        Optional.ofNullable(settings.kafkaRepublishAfter).ifPresent(options::checkPublicationAfter);
+        Optional.ofNullable(settings.kafkaInFlight).ifPresent(options::publishers);
         return options.build();
     }
 

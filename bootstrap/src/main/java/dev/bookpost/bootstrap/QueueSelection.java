@@ -3,7 +3,7 @@ package dev.bookpost.bootstrap;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.OperatorFilter;
 import dev.bookpost.application.outbox.internal.operations.QueuedEmails;
-import dev.bookpost.bootstrap.legacy.LegacyValues;
+import dev.bookpost.bootstrap.settings.ReferenceConverter;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
 import java.time.Instant;
@@ -32,7 +32,7 @@ final class QueueSelection {
 
     @Option(
             names = "--reference",
-            converter = LegacyValues.Reference.class,
+            converter = ReferenceConverter.class,
             description = "ID of a booking or member, or your own reference.")
     @Nullable
     UUID reference;

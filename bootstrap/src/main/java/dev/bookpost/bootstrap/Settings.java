@@ -181,8 +181,6 @@ public final class Settings extends DatabaseSettings {
     @Mixin
     ConsoleSettings console = new ConsoleSettings();
 
-    final Settings legacy = this;
-
     /** Null unless this is a demo that has a tour. */
     DemoTour tour;
 

@@ -3,6 +3,8 @@ package dev.bookpost.http.api;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Faults;
@@ -16,6 +18,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.text.Typed;
+import dev.bookpost.http.Json;
 import dev.bookpost.http.api.internal.StatsJson;
 import dev.bookpost.http.internal.IgnoredParameters;
 import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
@@ -59,9 +62,9 @@ public record OutboxApi(UseCases useCases) {
         routes.post("/api/outbox/pause", ctx -> ctx.json(useCases.mails().setPaused(member(ctx), true)));
         routes.post("/api/outbox/resume", ctx -> ctx.json(useCases.mails().setPaused(member(ctx), false)));
         routes.post("/api/outbox/requeue", this::requeueAll);
+        routes.post("/api/outbox/discard", this::discardAll);
         routes.post("/api/outbox/discard-queued", this::discardQueued);
-        routes.get("/api/outbox/{id}", ctx ->
-                ctx.json(toJson(useCases.mails().get(member(ctx), Request.id(ctx)))));
+        routes.get("/api/outbox/{id}", this::get);
         routes.get("/api/outbox/{id}/preview", this::preview);
         routes.post("/api/outbox/{id}/requeue", ctx ->
                 ctx.json(toJson(useCases.mails().requeue(member(ctx), Request.id(ctx), false))));
@@ -87,6 +90,14 @@ public record OutboxApi(UseCases useCases) {
         Member reader = member(ctx);
         Mails mails = useCases.mails();
         ctx.json(MailJson.page(reader, mails.search(reader, query, request.page()), mails.deliveries()));
+    }
+
+    private void get(Context ctx) {
+        Member reader = member(ctx);
+        ObjectNode email = Json.MAPPER.valueToTree(toJson(useCases.mails().get(reader, Request.id(ctx))));
+        useCases.mails().payload(reader, Request.id(ctx))
+                .ifPresent(json -> email.putRawValue("payload", new RawValue(json)));
+        ctx.json(email);
     }
 
     private EmailJson toJson(TrackedMail mail) {
@@ -115,6 +126,12 @@ public record OutboxApi(UseCases useCases) {
     private void requeueAll(Context ctx) {
         DeadSelection body = DeadSelection.read(ctx);
         ctx.json(useCases.mails().requeue(member(ctx), body.filter(), body.dryRun(), body.limit()));
+    }
+
+    private void discardAll(Context ctx) {
+        Member operator = member(ctx);
+        DeadSelection body = DeadSelection.read(ctx);
+        ctx.json(useCases.mails().discard(operator, body.filter(), body.dryRun(), body.limit()));
     }
 
     private void discardQueued(Context ctx) {

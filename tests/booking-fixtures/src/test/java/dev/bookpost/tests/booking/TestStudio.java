@@ -20,7 +20,6 @@ import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.internal.DispatcherHealth;
-import dev.bookpost.http.legacy.LegacyRoutes;
 import dev.bookpost.http.pages.internal.PageFeatures;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.tests.Browser;
@@ -141,7 +140,7 @@ public final class TestStudio implements AutoCloseable {
                 useCases,
                 monitoring,
                 null,
-                List.of(new LegacyRoutes(useCases)),
+                List.of(),
                 PageFeatures.NONE);
     }
 

@@ -1,7 +1,5 @@
-package dev.bookpost.http.legacy;
+package dev.bookpost.http;
 
-import dev.bookpost.http.HttpExtension;
-import dev.bookpost.http.Limits;
 import io.javalin.config.JavalinConfig;
 import java.time.Duration;
 import java.util.Set;
@@ -16,13 +14,12 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Applies the HTTP server settings of version 0.1.
+ * Applies the limits on requests and connections, and lets other origins call the API.
  *
  * @param corsOrigins the origins whose pages may call the API with a bearer token; cookies are never allowed
  */
 @NullMarked
-public record LegacyServerSettings(Set<String> corsOrigins, int maxRequests, int maxConnections)
-        implements HttpExtension {
+public record ServerOptions(Set<String> corsOrigins, int maxRequests, int maxConnections) implements HttpExtension {
     @Override
     public void addTo(JavalinConfig config, Limits limits) {
         config.jetty.modifyServer(server -> {

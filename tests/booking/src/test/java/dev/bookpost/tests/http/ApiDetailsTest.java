@@ -20,9 +20,9 @@ import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class LegacyApiTest {
+class ApiDetailsTest {
     @AutoClose
-    private static final TestStudio STUDIO = new TestStudio("legacy_api");
+    private static final TestStudio STUDIO = new TestStudio("api_details");
 
     private final Client operator = STUDIO.operator.client();
     private final Person member = STUDIO.member("Kim");
@@ -137,7 +137,7 @@ class LegacyApiTest {
     void the_cors_and_metrics_settings_take_effect() {
         String origin = "https://app.example";
         try (Inbox inbox = new Inbox();
-                Bookpost service = Program.start(TestDatabase.create("legacy_cors"), inbox, settings -> {
+                Bookpost service = Program.start(TestDatabase.create("cors"), inbox, settings -> {
                     settings.corsOrigins = Set.of(origin);
                     settings.metrics = true;
                 })) {
