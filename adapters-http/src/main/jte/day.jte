@@ -51,7 +51,7 @@
         @if(!day.classes().isEmpty())
           <ol class="classes">
             @for(var row : day.classes())
-              <li><a id="${row.resource().id().toString()}-${row.slot().start().toString()}-${row.slot().length().toMinutes()}" class="${row.tone()}" href="${base}${ClassListPage.path(row.resource().id(), row.slot())}" aria-current="${row.isRunning(page.now()) ? "time" : null}">
+              <li><a id="${row.resource().id().toString()}-${row.slot().start().toString()}-${row.slot().length().toMinutes()}" class="${row.tone()}" href="${base}${ClassListLink.path(row.resource().id(), row.slot())}" aria-current="${row.isRunning(page.now()) ? "time" : null}">
                 <span>${times.clock(row.slot().start())}</span> <b>${row.status()}</b> <strong>${page.text(row.resource().name())}</strong> <small>${row.details()}</small> <em>${row.notes()}</em>
               </a></li>
             @endfor

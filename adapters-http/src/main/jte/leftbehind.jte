@@ -24,7 +24,7 @@
 !{var path = "/studio/resources/" + resource.id();}
 !{Content cancel = @`
   @if(calledOff.isPresent())
-    <a href="${page.base()}${ClassListPage.path(resource.id(), calledOff.get())}">${page.text("settings.closures.look")}</a>
+    <a href="${page.base()}${ClassListLink.path(resource.id(), calledOff.get())}">${page.text("settings.closures.look")}</a>
   @endif
 `;}
 @if(!left.result().isEmpty())<p class="panel" role="status">${left.result()}</p>@endif

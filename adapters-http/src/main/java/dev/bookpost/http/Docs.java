@@ -11,11 +11,11 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 
 /** The description of the API, and a page on which people read it and try it out. */
-record Docs(HttpSettings settings, Clock clock) {
+public record Docs(HttpSettings settings, Clock clock) {
 
     private static final String POLICY = "Content-Security-Policy";
 
-    void addTo(RoutesConfig routes) {
+    public void addTo(RoutesConfig routes) {
         String page = read("docs.html").replace("{base}", settings.basePath());
         String description = read("openapi.yaml");
         routes.get("/docs", ctx -> {

@@ -52,6 +52,10 @@ public final class Limits {
         this(sources, factor, TimeMeter.SYSTEM_MILLISECONDS);
     }
 
+    public Limits(HttpSettings settings, InstantSource clock) {
+        this(new Sources(settings.trustedProxies()), settings.throttleFactor(), clock);
+    }
+
     Limits(Sources sources, int factor, InstantSource clock) {
         this(sources, factor, new TimeMeter() {
             @Override

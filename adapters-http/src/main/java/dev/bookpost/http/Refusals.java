@@ -8,7 +8,6 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.outbox.internal.runtime.Causes;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.internal.TransferFailure;
-import dev.bookpost.http.pages.Pages;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
@@ -27,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers everything that goes wrong: to programs in JSON, to people as a page, unless pages is null. */
-record Refusals(Pages pages) {
+record Refusals(ErrorPages pages) {
 
     private static final Logger log = LoggerFactory.getLogger(Refusals.class);
 
@@ -83,10 +82,10 @@ record Refusals(Pages pages) {
                 || ctx.isMultipart()) {
             ctx.header("Connection", "close"); // the body may be unread, so the connection cannot be reused
         }
-        if (refusal.code() == Code.UNAUTHENTICATED && !Pages.isFor(ctx)) {
-            ctx.header("WWW-Authenticate", (Pages.isWebhook(ctx) ? "Basic" : "Bearer") + " realm=\"bookpost\"");
+        if (refusal.code() == Code.UNAUTHENTICATED && !RequestKind.isPage(ctx)) {
+            ctx.header("WWW-Authenticate", (RequestKind.isWebhook(ctx) ? "Basic" : "Bearer") + " realm=\"bookpost\"");
         }
-        if (pages != null && Pages.isFor(ctx)) {
+        if (pages != null && RequestKind.isPage(ctx)) {
             pages.refuse(ctx, refusal);
         } else {
             ctx.json(problem).contentType("application/problem+json");

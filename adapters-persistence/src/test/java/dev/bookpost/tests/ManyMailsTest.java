@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.persistence.outbox.JooqOperatorRepository;
 import java.time.Duration;
@@ -87,10 +88,10 @@ class ManyMailsTest {
         looks.put("dead", desk -> desk.search(any.in(dead), PAGE));
         looks.put("by recipient", desk -> desk.search(to, PAGE));
         looks.put("none", desk -> desk.search(never.in(dead), PAGE));
-        looks.put("number of all", desk -> desk.count(any, OperatorRepository.MOST_COUNTED));
-        looks.put("number of none", desk -> desk.count(never.in(dead), OperatorRepository.MOST_COUNTED));
+        looks.put("number of all", desk -> desk.count(any, Overview.MOST_COUNTED));
+        looks.put("number of none", desk -> desk.count(never.in(dead), Overview.MOST_COUNTED));
         looks.put("what sending again would do", desk -> desk.findDead(
-                new DeadFilter(any.withReason(Reason.REFUSED), null), 0, OperatorRepository.MOST_COUNTED));
+                new DeadFilter(any.withReason(Reason.REFUSED), null), 0, Overview.MOST_COUNTED));
         return looks;
     }
 

@@ -26,6 +26,7 @@ import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.http.pages.InboxPages;
+import dev.bookpost.http.pages.StudioRoutes;
 import dev.bookpost.http.pages.internal.PageFeatures;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -124,9 +125,10 @@ final class BookingService {
                 Optional.ofNullable(settings.tour).map(tour -> tour.create(useCases)));
         if (settings.outboxSchema != null) {
             extensions.add(new ConsoleOnly(settings.publicUrl));
-            return running.add(new HttpServer(http, useCases, monitoring, inbox, extensions, features));
+            return running.add(new StudioRoutes(http, useCases, features).serve(monitoring, inbox, extensions));
         }
-        HttpServer server = running.add(new HttpServer(http, useCases, monitoring, inbox, extensions, features));
+        HttpServer server =
+                running.add(new StudioRoutes(http, useCases, features).serve(monitoring, inbox, extensions));
         useCases.firstRun().issueToken().ifPresent(this::printSetupLink);
         return server;
     }

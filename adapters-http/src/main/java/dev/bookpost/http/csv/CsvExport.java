@@ -3,12 +3,12 @@ package dev.bookpost.http.csv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.directory.internal.MemberList;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.internal.MemberFilter;
 import dev.bookpost.domain.pass.Pass;

@@ -1,7 +1,6 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.Resources.Offer;
 import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.application.desk.Deliveries;
@@ -15,6 +14,7 @@ import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -228,7 +228,7 @@ public record BookingPages(Pages pages) {
         }
 
         String classLink() {
-            return page().base() + ClassListPage.path(resource.id(), booking.slot());
+            return page().base() + ClassListLink.path(resource.id(), booking.slot());
         }
 
         boolean canChangeEnd() {
@@ -334,7 +334,7 @@ public record BookingPages(Pages pages) {
             if (ctx.formParam("accept") != null) {
                 pages.useCases().waitlists().accept(pages.member(form.page()), id);
             } else {
-                ClassListPage.recordAttendance(pages, form, id);
+                AttendanceForm.submit(pages, form, id);
             }
         });
     }

@@ -104,7 +104,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
 
     private Choice choice(Context ctx, Form form) {
         Instant start = chosen(ctx, "start", Instant.class).get();
-        int minutes = chosen(ctx, "minutes", Integer.class).check(ResourcePages::isLength, "fault.minutes").get();
+        int minutes = chosen(ctx, "minutes", Integer.class).check(Form::isLength, "fault.minutes").get();
         Resource resource = pages.useCases().resources().get(ResourcePages.id(ctx));
         Wish wish = new Wish(
                 resource.id(), form.page().member().map(Member::id).orElse(null),

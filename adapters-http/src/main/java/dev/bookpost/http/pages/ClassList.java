@@ -64,7 +64,7 @@ record ClassList(
     }
 
     String path() {
-        return ClassListPage.path(resource == null ? null : resource.id(), span);
+        return ClassListLink.path(resource == null ? null : resource.id(), span);
     }
 
     String link() {

@@ -1,19 +1,16 @@
 package dev.bookpost.http.pages;
 
-import dev.bookpost.application.attendance.AttendanceRegister;
 import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.Bookings.Visit;
-import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
-import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.text.Typed;
@@ -37,11 +34,6 @@ record ClassListPage(Pages pages) {
     private static final Duration LONGEST_DAY = Duration.ofHours(25);
 
     private static final int MAX_QUERY = 254;
-
-    static String path(@Nullable UUID resourceId, Slot span) {
-        return "/studio/bookings?" + (resourceId == null ? "" : "resource=" + resourceId + "&") + "from=" + span.start()
-                + "&to=" + span.end();
-    }
 
     void addTo(RoutesConfig routes) {
         new FormRoute(pages, "group.jte", this::view, this::submit).addTo(routes, "/studio/bookings");
@@ -97,11 +89,11 @@ record ClassListPage(Pages pages) {
         Member actor = pages.member(form.page());
         var resource = ctx.queryParamAsClass("resource", UUID.class);
         Slot span = span(ctx);
-        String here = path(resource.getOrNull(), span);
+        String here = ClassListLink.path(resource.getOrNull(), span);
         return switch (form.typed("action")) {
             case "add" -> add(new DeskForm(useCases, actor, form), resource.get(), span);
             case "attendance" -> {
-                Booking booking = recordAttendance(pages, form, form.id("booking"));
+                Booking booking = AttendanceForm.submit(pages, form, form.id("booking"));
                 String cursor = ctx.queryParam("cursor");
                 yield here + (cursor == null ? "" : "&cursor=" + Pages.encode(cursor)) + "#booking-" + booking.id();
             }
@@ -135,13 +127,13 @@ record ClassListPage(Pages pages) {
         Bookings bookings = pages.useCases().bookings();
         return resourceId == null || span.end().isAfter(form.page().now())
                 ? bookings.cancelAll(actor, resourceId, span, form.typed("reason"))
-                : bookings.recordNotHeld(actor, resourceId, span, form.typed("reason"));
+                : pages.useCases().corrections().recordNotHeld(actor, resourceId, span, form.typed("reason"));
     }
 
     /** A name that is not exact is a search, not a mistake: the page comes back with the members that match. */
     private static String add(DeskForm desk, UUID resourceId, Slot span) {
         Form form = desk.form();
-        String here = path(resourceId, span);
+        String here = ClassListLink.path(resourceId, span);
         if (desk.isAboutOnePerson()) {
             if (!desk.isCorrection(span)) {
                 return desk.submit(resourceId, booking -> here + "&done=added");
@@ -152,18 +144,5 @@ record ClassListPage(Pages pages) {
         String who = Typed.line(form.typed("who"), MAX_QUERY)
                 .orElseThrow(() -> new Refusal(Map.of("who", "fault.who.missing")));
         return here + "&who=" + Pages.encode(who) + (form.has("weekly") ? "&weekly=1" : "");
-    }
-
-    /** Handles the attendance buttons, which the booking page has too. */
-    static Booking recordAttendance(Pages pages, Form form, UUID id) {
-        AttendanceRegister register = pages.useCases().attendance();
-        Member actor = pages.member(form.page());
-        BookingView marked = switch (form.typed("mark")) {
-            case "PRESENT", "NO_SHOW" -> register.mark(actor, id, Attendance.valueOf(form.typed("mark")));
-            case "clear" -> register.mark(actor, id, null);
-            case "waive" -> register.waive(actor, id);
-            default -> throw new Refusal(Code.INVALID_REQUEST);
-        };
-        return marked.booking();
     }
 }

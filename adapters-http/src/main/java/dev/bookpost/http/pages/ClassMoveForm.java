@@ -13,7 +13,6 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.format.TextStyle;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,10 +83,6 @@ record ClassMoveForm(Pages pages) {
                 + (left.isEmpty() ? "" : left + " " + page.text("moves.left.told"));
     }
 
-    static String text(Page page, WeeklyTime time) {
-        return time.day().getDisplayName(TextStyle.FULL, page.texts().locale()) + " " + time.time();
-    }
-
     /** Returns the prefix of the form's texts, which differ if only the class's length has changed. */
     static String wording(List<ClassMoves.OldTime> times) {
         return times.stream().allMatch(ClassMoves.OldTime::keepsStart) ? "resize" : "moves";
@@ -99,7 +94,7 @@ record ClassMoveForm(Pages pages) {
                 .map(dates -> dates.from().stream()
                         .map(start -> date(page, resource, start))
                         .collect(Collectors.joining(" / ")))
-                .orElseGet(() -> text(page, old.from()));
+                .orElseGet(() -> ResourceDays.weeklyTime(page, old.from()));
     }
 
     static String choice(Page page, Resource resource, ClassMoves.OldTime old, WeeklyTime to) {
@@ -108,7 +103,7 @@ record ClassMoveForm(Pages pages) {
         }
         String time = old.postponement()
                 .map(dates -> shortDate(page, resource, dates.to()))
-                .orElseGet(() -> text(page, to));
+                .orElseGet(() -> ResourceDays.weeklyTime(page, to));
         return page.join(page.text("moves.to", time), old.held().contains(to) ? page.text("moves.held") : "");
     }
 

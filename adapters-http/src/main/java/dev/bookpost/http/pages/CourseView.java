@@ -58,7 +58,7 @@ record CourseView(Page page, Course course, Slot session) {
     }
 
     String weeklyTime(Slot slot) {
-        return ClassMoveForm.text(page, WeeklyTime.of(slot, course.resource()));
+        return ResourceDays.weeklyTime(page, WeeklyTime.of(slot, course.resource()));
     }
 
     String link(Slot slot) {

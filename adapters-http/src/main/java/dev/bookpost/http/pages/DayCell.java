@@ -1,11 +1,11 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.Agenda;
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.waitlist.Waitlists.WaitingMember;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Visit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,7 +33,7 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
         return page.base()
                 + onlyVisit()
                         .map(visit -> "/bookings/" + visit.booking().id())
-                        .orElseGet(() -> ClassListPage.path(resource().id(), slot()));
+                        .orElseGet(() -> ClassListLink.path(resource().id(), slot()));
     }
 
     String title() {

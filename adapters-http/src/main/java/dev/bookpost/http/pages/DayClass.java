@@ -2,7 +2,6 @@ package dev.bookpost.http.pages;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.timetable.Timetable.Lesson;
 import dev.bookpost.application.waitlist.Waitlists.WaitingMember;
@@ -10,6 +9,7 @@ import dev.bookpost.domain.booking.Closure;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.Visit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

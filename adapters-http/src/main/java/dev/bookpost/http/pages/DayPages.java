@@ -3,7 +3,6 @@ package dev.bookpost.http.pages;
 import static java.util.stream.Collectors.toMap;
 
 import dev.bookpost.application.booking.Agenda;
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.waitlist.Waitlists.WaitingMember;
 import dev.bookpost.domain.Page.Request;
 import dev.bookpost.domain.Refusal;
@@ -11,6 +10,7 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;

@@ -22,17 +22,11 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record DemoPages(Pages pages, String secret, @Nullable Tour demoTour) {
     private static final String COOKIE = "demo";
-    private static final String ADMITTED = DemoPages.class.getName();
-
-    /** Returns null unless this browser may use the tour. */
-    static @Nullable Tour tourOf(Context ctx) {
-        return ctx.attribute(ADMITTED);
-    }
 
     void addTo(RoutesConfig routes) {
         routes.before(ctx -> {
             if (isSecret(pages.cookie(ctx, COOKIE))) {
-                ctx.attribute(ADMITTED, demoTour);
+                TourAccess.admit(ctx, demoTour);
             }
         });
         routes.get("/demo", this::show);
@@ -40,7 +34,7 @@ record DemoPages(Pages pages, String secret, @Nullable Tour demoTour) {
         routes.get("/demo/bar", this::refreshBar);
         routes.after("/docs", this::addBarToApiReference);
         routes.before("/inbox", ctx -> {
-            Tour tour = tourOf(ctx);
+            Tour tour = TourAccess.tourOf(ctx);
             if (tour != null && ctx.method().name().equals("POST")) {
                 tour.leave(); // The inbox's own form takes over the mail server.
             }
@@ -54,7 +48,7 @@ record DemoPages(Pages pages, String secret, @Nullable Tour demoTour) {
     }
 
     private Tour requireTour(Context ctx) {
-        return Optional.ofNullable(tourOf(ctx))
+        return Optional.ofNullable(TourAccess.tourOf(ctx))
                 .orElseThrow(() ->
                         demoTour != null ? Refusal.because(Refusal.Code.NOT_FOUND, "tour.closed") : Refusal.notFound());
     }
@@ -145,7 +139,7 @@ record DemoPages(Pages pages, String secret, @Nullable Tour demoTour) {
 
     /** That page is a static file, and does not use the layout. */
     private void addBarToApiReference(Context ctx) {
-        if (tourOf(ctx) != null && ctx.status() == HttpStatus.OK) {
+        if (TourAccess.tourOf(ctx) != null && ctx.status() == HttpStatus.OK) {
             Page page = pages.page(ctx);
             String styles = "<link rel=\"stylesheet\" href=\"" + page.base() + "/assets/css/demo.css\">";
             ctx.html(Objects.requireNonNullElse(ctx.result(), "")

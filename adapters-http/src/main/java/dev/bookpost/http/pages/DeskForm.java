@@ -47,7 +47,7 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
         refuseIfSeatIsHeld(member, resourceId, slot);
         if (form.has("waitlist")) {
             useCases.waitlists().join(operator, member.id(), resourceId, slot, "");
-            return ClassListPage.path(resourceId, slot) + "&done=waiting";
+            return ClassListLink.path(resourceId, slot) + "&done=waiting";
         }
         Booking booking = book(member, resourceId, slot);
         if (!booking.state().isLive()) { // an old form was sent again after its booking was cancelled
@@ -69,7 +69,7 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
         if (!Register.isOpenForCorrections(session, form.page().now())) { // before a walk-in gets an account
             throw Refusal.because(Code.WRONG_STATE, "fault.register.closed");
         }
-        useCases.bookings().addAttendee(operator, wish(member(), resourceId, session), includesSingleVisit());
+        useCases.corrections().addAttendee(operator, wish(member(), resourceId, session), includesSingleVisit());
     }
 
     /** Whether the form names a chosen member, a new walk-in, or exactly one member in full. */

@@ -1,5 +1,6 @@
 package dev.bookpost.http.pages;
 
+import dev.bookpost.http.RequestKind;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -9,18 +10,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class EmbeddedTimetable {
 
-    static final String PATH = "/timetable/embed";
-
     private EmbeddedTimetable() {}
-
-    /** Routes also match with a trailing slash. */
-    static boolean isAt(String path) {
-        return path.equals(PATH) || path.equals(PATH + "/");
-    }
 
     /** Returns the HTML that an owner pastes into her site. */
     static String html(Page page) {
         return "<iframe src=\"%s\" title=\"%s\" width=\"100%%\" height=\"700\" style=\"border: 0\"></iframe>"
-                .formatted(page.publicUrl() + PATH, page.text("timetable"));
+                .formatted(page.publicUrl() + RequestKind.EMBEDDED_PATH, page.text("timetable"));
     }
 }

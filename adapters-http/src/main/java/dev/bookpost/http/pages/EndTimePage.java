@@ -7,6 +7,7 @@ import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 /** Lets operators extend or shorten a booking that is running. */
 @NullMarked
 public record EndTimePage(Pages pages) {
-    record View(Page page, Form form, Bookings.Visit visit) {
+    record View(Page page, Form form, Visit visit) {
         int currentMinutes() {
             return (int) visit.booking().slot().length().toMinutes();
         }

@@ -5,6 +5,7 @@ import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.Problem;
@@ -88,7 +89,7 @@ record Form(Page page, Map<String, List<String>> fields, Refusal refusal) {
     Duration minutes(int ifEmpty) {
         String typed = typed("minutes").isEmpty() ? null : typed("minutes");
         int minutes = Faults.readOne("minutes", typed, ifEmpty, "fault.minutes", Integer::valueOf);
-        new Faults().unless(ResourcePages.isLength(minutes), "minutes", "fault.minutes").refuse();
+        new Faults().unless(isLength(minutes), "minutes", "fault.minutes").refuse();
         return Duration.ofMinutes(minutes);
     }
 
@@ -157,5 +158,10 @@ record Form(Page page, Map<String, List<String>> fields, Refusal refusal) {
     String done() {
         String key = "done." + typed("done");
         return page.texts().has(key) ? page.text(key) : null;
+    }
+
+    /** @param minutes null: nobody asks for a length */
+    static boolean isLength(Integer minutes) {
+        return minutes == null || minutes > 0 && minutes <= TimeRules.LONGEST.toMinutes();
     }
 }

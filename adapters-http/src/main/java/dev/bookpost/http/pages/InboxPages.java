@@ -100,7 +100,7 @@ public record InboxPages(Pages pages, Inbox inbox) {
     }
 
     private boolean isOpenTo(Context ctx) {
-        return inbox.secret().equals(pages.cookie(ctx, SECRET)) || DemoPages.tourOf(ctx) != null;
+        return inbox.secret().equals(pages.cookie(ctx, SECRET)) || TourAccess.tourOf(ctx) != null;
     }
 
     private ShownMail mail(Context ctx) {

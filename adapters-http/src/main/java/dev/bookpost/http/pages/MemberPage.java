@@ -1,7 +1,6 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.internal.UseCases;
 import dev.bookpost.application.member.Access;
@@ -12,6 +11,7 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.MailState;

@@ -19,6 +19,7 @@ import dev.bookpost.domain.studio.internal.CalledOff;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
+import dev.bookpost.http.RequestKind;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -96,7 +97,7 @@ record Page(
 
     /** Whether this page is made for a frame on another site. */
     boolean isEmbedded() {
-        return EmbeddedTimetable.isAt(path);
+        return RequestKind.isEmbedded(path);
     }
 
     /** Other pages refuse to be framed, so a framed page opens them in a new tab. */

@@ -16,6 +16,7 @@ import dev.bookpost.http.ConsoleOnly;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.LimitedMembers;
 import dev.bookpost.http.Problem;
+import dev.bookpost.http.RequestKind;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -53,21 +54,6 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
 
     /** @param back the page to return to after signing in as someone else */
     record Forbidden(Page page, String text, String back) {}
-
-    /** Everything but the API. */
-    public static boolean isFor(Context ctx) {
-        return !ctx.path().startsWith("/api/") && !isWebhook(ctx);
-    }
-
-    /** Whether the request comes from an email provider. */
-    public static boolean isWebhook(Context ctx) {
-        return ctx.path().startsWith("/webhooks/");
-    }
-
-    /** Whether the request is for the one page that other sites may frame. */
-    public static boolean isEmbedded(Context ctx) {
-        return EmbeddedTimetable.isAt(ctx.path());
-    }
 
     /** Who has to sign in first comes back afterwards. */
     public void refuse(Context ctx, Refusal refusal) {
@@ -153,7 +139,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
                 studio, member, texts, useCases.clock().instant(), settings.publicUrl(), settings.basePath(), ctx.path(),
                 ctx.path() + (query.isEmpty() ? "" : "?" + query),
                 ctx.attribute(ConsoleOnly.ATTRIBUTE) != null, useCases,
-                studio.equals(UNKNOWN) ? null : DemoPages.tourOf(ctx));
+                studio.equals(UNKNOWN) ? null : TourAccess.tourOf(ctx));
     }
 
     void signIn(Context ctx, Session session) {
@@ -191,7 +177,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
      * {@code /unsubscribe}, which trusts the token alone.
      */
     public void refuseOtherSites(Context ctx) {
-        boolean trustsCookie = isFor(ctx) && !ctx.path().equals("/unsubscribe");
+        boolean trustsCookie = RequestKind.isPage(ctx) && !ctx.path().equals("/unsubscribe");
         if (trustsCookie && !READING.contains(ctx.method()) && !isFromThisSite(ctx)) {
             throw new Refusal(Code.FORBIDDEN);
         }
@@ -221,7 +207,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     }
 
     void setCookie(Context ctx, String name, String value, Duration lifetime) {
-        if (isEmbedded(ctx)) {
+        if (RequestKind.isEmbedded(ctx.path())) {
             return;
         }
         int seconds = (int) lifetime.toSeconds();
@@ -234,7 +220,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     }
 
     private static String readCookie(Context ctx, String fullName) {
-        return isEmbedded(ctx) ? null : ctx.cookie(fullName);
+        return RequestKind.isEmbedded(ctx.path()) ? null : ctx.cookie(fullName);
     }
 
     /** Under a path prefix we share the host with another site, whose cookies the browser also sends to us. */

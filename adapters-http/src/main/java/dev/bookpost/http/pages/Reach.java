@@ -13,7 +13,7 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.MailFlow;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
@@ -68,7 +68,7 @@ record Reach(UseCases useCases, Page page) {
         if (page.path().equals("/console")) {
             return Optional.empty();
         }
-        OperatorRepository.Overview outbox = useCases.mails().overview(reader(), page.now());
+        Overview outbox = useCases.mails().overview(reader(), page.now());
         String key = switch (MailFlow.of(outbox)) {
             case FLOWING, THROTTLED -> useCases.mails().delayed(reader()).count() == 0 ? null : "outage.delayed";
             case PAUSED -> "outage.paused";

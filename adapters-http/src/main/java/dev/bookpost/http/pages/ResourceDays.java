@@ -1,5 +1,6 @@
 package dev.bookpost.http.pages;
 
+import dev.bookpost.application.booking.internal.WeeklyTime;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -7,11 +8,12 @@ import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.text.Times;
 import java.time.LocalDate;
+import java.time.format.TextStyle;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** What pages say about a resource's first and last day. */
+/** What pages say about a resource's first and last day, and about its weekly times. */
 @NullMarked
 record ResourceDays(Page page, Resource resource) {
 
@@ -111,5 +113,9 @@ record ResourceDays(Page page, Resource resource) {
 
     private Times times() {
         return page.times(resource.ownRules().zone());
+    }
+
+    static String weeklyTime(Page page, WeeklyTime time) {
+        return time.day().getDisplayName(TextStyle.FULL, page.texts().locale()) + " " + time.time();
     }
 }

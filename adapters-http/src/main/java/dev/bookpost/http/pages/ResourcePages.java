@@ -7,7 +7,6 @@ import dev.bookpost.application.booking.internal.NextTime;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
@@ -133,7 +132,7 @@ public record ResourcePages(Pages pages) {
         LocalDate wanted = days.startingFrom(day == null ? today : day);
         LocalDate first = ctx.queryParamAsClass("week", LocalDate.class)
                 .getOrDefault(today.plusWeeks(ChronoUnit.WEEKS.between(today, wanted)));
-        int minutes = ctx.queryParamAsClass("minutes", Integer.class).check(ResourcePages::isLength, "fault.minutes")
+        int minutes = ctx.queryParamAsClass("minutes", Integer.class).check(Form::isLength, "fault.minutes")
                 .getOrDefault(moving == null
                         ? resource.rules().shortestLength()
                         : resource.rules().nearestLength(moving.booking().slot().length()));
@@ -154,11 +153,6 @@ public record ResourcePages(Pages pages) {
         Booked.change(pages, ctx, moving, "resource.jte", new Week(
                 page, resource, moving, minutes, first, day == null || !days.includes(day) && day.isBefore(first) ? firstFree : day, free,
                 moving != null && page.runsDesk() && ctx.queryParam("direct") != null, held));
-    }
-
-    /** @param minutes null: nobody asks for a length */
-    static boolean isLength(Integer minutes) {
-        return minutes == null || minutes > 0 && minutes <= TimeRules.LONGEST.toMinutes();
     }
 
     static UUID id(Context ctx) {

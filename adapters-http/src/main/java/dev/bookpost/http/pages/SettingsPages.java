@@ -4,7 +4,6 @@ import static dev.bookpost.domain.text.Localized.NONE;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.toMap;
 
-import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.ResourceForm;
 import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.Resources.Closed;
@@ -23,6 +22,7 @@ import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
@@ -62,7 +62,7 @@ public record SettingsPages(Pages pages) {
      * @param result of the move that was just made; empty if none was
      */
     record LeftBehind(
-            List<Bookings.Visit> visits, int total, List<ClassMoves.OldTime> times, List<Successor> leftOut, String result) {
+            List<Visit> visits, int total, List<ClassMoves.OldTime> times, List<Successor> leftOut, String result) {
         static final LeftBehind NOTHING = new LeftBehind(List.of(), 0, List.of(), List.of(), "");
 
         /** The period of those bookings that can be cancelled together. */
@@ -199,7 +199,7 @@ public record SettingsPages(Pages pages) {
 
     static String bookingsIn(Closed closed) {
         Filter during = closed.during();
-        return ClassListPage.path(during.resourceId(), new Slot(during.from(), during.to()));
+        return ClassListLink.path(during.resourceId(), new Slot(during.from(), during.to()));
     }
 
     /** Who sends an old page must not undo unseen what others have saved. */

@@ -1,6 +1,5 @@
 package dev.bookpost.http.pages;
 
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.Timetable;
 import dev.bookpost.application.timetable.Timetable.Lesson;
@@ -10,8 +9,10 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Times;
+import dev.bookpost.http.RequestKind;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Instant;
@@ -82,7 +83,7 @@ record TimetablePages(Pages pages) {
 
     void addTo(RoutesConfig routes) {
         routes.get("/timetable", ctx -> show(ctx, pages.page(ctx)));
-        routes.get(EmbeddedTimetable.PATH, ctx -> show(ctx, pages.page(ctx)));
+        routes.get(RequestKind.EMBEDDED_PATH, ctx -> show(ctx, pages.page(ctx)));
         routes.get("/studio/week", ctx -> {
             Page page = pages.page(ctx);
             Access.toRead(pages.member(page));
@@ -256,6 +257,6 @@ record TimetablePages(Pages pages) {
     }
 
     private static String classLink(Page page, Resource resource, Slot slot) {
-        return page.base() + ClassListPage.path(resource.id(), slot);
+        return page.base() + ClassListLink.path(resource.id(), slot);
     }
 }

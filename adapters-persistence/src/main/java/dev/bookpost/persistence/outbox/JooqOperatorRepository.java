@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox;
 
+import static dev.bookpost.domain.outbox.Overview.MOST_COUNTED;
 import static dev.bookpost.persistence.generated.Tables.*;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_CAPTURE;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
@@ -21,10 +22,10 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
-import dev.bookpost.domain.outbox.OperatorRepository.DeadGroup;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
-import dev.bookpost.domain.outbox.OperatorRepository.Minute;
-import dev.bookpost.domain.outbox.OperatorRepository.Overview;
+import dev.bookpost.domain.outbox.Overview;
+import dev.bookpost.domain.outbox.Overview.DeadGroup;
+import dev.bookpost.domain.outbox.Overview.Minute;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Stats;

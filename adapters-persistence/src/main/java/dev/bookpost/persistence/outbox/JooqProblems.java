@@ -13,7 +13,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.DelayRule;
@@ -63,7 +63,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
                 .from(EMAIL_OUTBOX)
                 .where(DSL.condition(EMAIL_OUTBOX.DEAD), EMAIL_OUTBOX.NEXT_ATTEMPT_AT.gt(time))
                 .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.desc())
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .collect(StoreConventions.deathsNotSetAside());
     }
 
@@ -82,7 +82,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
                 .from(EMAIL_OUTBOX)
                 .where(JooqWaits.HAS_EXPIRED, EMAIL_OUTBOX.EXPIRES_AT.gt(time))
                 .orderBy(EMAIL_OUTBOX.EXPIRES_AT)
-                .limit(OperatorRepository.MOST_COUNTED);
+                .limit(Overview.MOST_COUNTED);
     }
 
     @Override
@@ -97,7 +97,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
         return db.select(OUTBOX_ACT.MAILS)
                 .from(OUTBOX_ACT)
                 .where(OUTBOX_ACT.AT.gt(time), OUTBOX_ACT.KIND.eq(kind.name()))
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .collect(Collectors.summingInt(Record1::value1));
     }
 
@@ -125,7 +125,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
         return db.select(column)
                 .from(latest)
                 .where(which)
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .fetch(column);
     }
 
@@ -166,7 +166,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
 
     @Override
     public UndeliveredList undeliveredAfter(Instant time) {
-        return new JooqLossRepository(db).openAfter(time, OperatorRepository.MOST_COUNTED);
+        return new JooqLossRepository(db).openAfter(time, Overview.MOST_COUNTED);
     }
 
     @Override
@@ -241,7 +241,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
                 .where(EMAIL_OUTBOX.WAIT_PARTY.isNotNull(), JooqWaits.HAS_CURRENT_MARK)
                 .andNot(EMAIL_OUTBOX.DEAD)
                 .orderBy(EMAIL_OUTBOX.WAIT_PARTY.desc())
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .fetch(Records.mapping(FailureStart::new));
     }
 

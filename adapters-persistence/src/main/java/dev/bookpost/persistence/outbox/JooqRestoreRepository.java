@@ -6,7 +6,7 @@ import static dev.bookpost.persistence.generated.tables.OutboxControl.OUTBOX_CON
 
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
 import dev.bookpost.persistence.outbox.internal.Savepoints;
 import dev.bookpost.persistence.outbox.internal.restore.RestoreTables;
@@ -69,7 +69,7 @@ final class JooqRestoreRepository extends SqlRestoreRepository {
                         DSL.condition(EMAIL_OUTBOX.DEAD).not())
                 .and(DSL.least(EMAIL_OUTBOX.DUE_AT, EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
                         .le(JooqResendRepository.RESTORED_AT)) // a requeue makes an email due anew
-                .limit(OperatorRepository.MOST_COUNTED));
+                .limit(Overview.MOST_COUNTED));
     }
 
     @Override

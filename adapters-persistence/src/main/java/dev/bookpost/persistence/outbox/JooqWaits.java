@@ -8,7 +8,7 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.domain.outbox.WaitRepository.Wait;
 import dev.bookpost.domain.outbox.internal.health.DelayRule;
@@ -111,7 +111,7 @@ record JooqWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
                 .andNot(EMAIL_OUTBOX.DEAD)
                 .and(also)
                 .orderBy(EMAIL_OUTBOX.WAIT_PARTY.desc())
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .fetch(Records.mapping(DelayRule.Marked::new));
     }
 
@@ -138,7 +138,7 @@ record JooqWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
                 .from(EMAIL_OUTBOX)
                 .where(ClaimQueries.IS_WAITING, part)
                 .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .asTable(EMAIL_OUTBOX);
         return db.fetchCount(
                 front,

@@ -15,10 +15,10 @@ final class AddressVouching {
     /** Call it after the booking is written, and before the listeners choose their emails. */
     static void record(BookingEvent event, BookingLocks locks) {
         Booking booking = event.booking();
-        boolean isNewRequest = BookingNotifications.isPending(booking)
+        boolean isNewRequest = booking.awaitsDecision()
                 && switch (event) {
                     case BookingEvent.Created created -> !locks.notes().isHeldForAddress(booking.id());
-                    case BookingEvent.Moved moved -> !BookingNotifications.isPending(moved.before());
+                    case BookingEvent.Moved moved -> !moved.before().awaitsDecision();
                     default -> false;
                 };
         if (isNewRequest && !locks.member(booking.memberId()).emailConfirmed()) {

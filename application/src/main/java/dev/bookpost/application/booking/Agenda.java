@@ -3,12 +3,12 @@ package dev.bookpost.application.booking;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.naturalOrder;
 
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.domain.booking.Overlaps;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.Visit;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

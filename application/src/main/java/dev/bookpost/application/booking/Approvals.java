@@ -37,23 +37,22 @@ public record Approvals(
         BookingLifecycle lifecycle) {
 
     private static final Duration HOLD_FOR_STRANGERS = Duration.ofMinutes(30);
-    private static final int MOST_AHEAD = 200;
 
     BookingState stateOfNew(List<Booking> ahead, Resource resource, Slot slot, Member member, Member actor) {
         Instant now = clock.instant();
         if (actor.role().runsDesk()) {
             return BookingState.confirmed(now);
         }
-        if (isAtLimit(ahead, resource)) {
+        if (RequestRules.isAtLimit(ahead, resource)) {
             throw new Refusal(Code.TOO_MANY_BOOKINGS);
         }
         if (holdsForAddress(member, actor)) {
             if (!ahead.isEmpty()) {
                 throw new Refusal(Code.EMAIL_UNCONFIRMED);
             }
-            return held(HOLD_FOR_STRANGERS, slot, now);
+            return RequestRules.held(HOLD_FOR_STRANGERS, slot, now);
         }
-        return stateFor(resource, slot, now);
+        return RequestRules.stateFor(resource, slot, now);
     }
 
     /** Whether a booking that this member makes waits for nothing else at first. */
@@ -77,34 +76,12 @@ public record Approvals(
             return BookingState.confirmed(now);
         }
         if (booking.state().status() == Status.PENDING) { // not anew, or a time could be held for ever
-            return held(Duration.between(now, booking.state().holdUntil()), slot, now);
+            return RequestRules.held(Duration.between(now, booking.state().holdUntil()), slot, now);
         }
         boolean isApproved = actor.role().runsDesk()
                 || (resource.approval() == Approval.MANUAL
                         && new HeldSessions(tx, now).startsFor(booking, resource).contains(slot.start()));
-        return isApproved ? BookingState.confirmed(now) : stateFor(resource, slot, now);
-    }
-
-    static boolean isAtLimit(List<Booking> ahead, Resource resource) {
-        return bookingsLeft(ahead, resource) <= 0;
-    }
-
-    /** Returns how many more bookings of a resource a member with these upcoming bookings can make. */
-    public static int bookingsLeft(List<Booking> ahead, Resource resource) {
-        int ofResource = (int) ahead.stream().filter(booking -> booking.resourceId().equals(resource.id())).count();
-        int inAll = MOST_AHEAD - ahead.size();
-        return resource.maxPerMember() > 0 ? Math.min(inAll, resource.maxPerMember() - ofResource) : inAll;
-    }
-
-    static BookingState stateFor(Resource resource, Slot slot, Instant now) {
-        return resource.approval() == Approval.MANUAL
-                ? held(resource.holdTime(), slot, now)
-                : BookingState.confirmed(now);
-    }
-
-    private static BookingState held(Duration time, Slot slot, Instant now) {
-        Instant end = now.plus(time);
-        return BookingState.pending(end.isBefore(slot.start()) ? end : slot.start(), now);
+        return isApproved ? BookingState.confirmed(now) : RequestRules.stateFor(resource, slot, now);
     }
 
     /** To be called when a member's address was corrected, for bookings of which the old one refused the last mail. */
@@ -137,7 +114,7 @@ public record Approvals(
                     .filter(booking -> !locks.facts().isVouchedFor(booking))
                     .forEach(booking -> {
                         Resource resource = locks.resource(booking.resourceId());
-                        lifecycle.changeStatus(locks, booking, stateFor(resource, booking.slot(), now));
+                        lifecycle.changeStatus(locks, booking, RequestRules.stateFor(resource, booking.slot(), now));
                     });
         }
     }
@@ -159,7 +136,7 @@ public record Approvals(
         Access.toRunDesk(operator);
         Function<Transaction, Booking> find = tx -> tx.bookings().find(id).orElseThrow(Refusal::notFound);
         BiFunction<Transaction, Booking, Freed> frees =
-                (tx, found) -> wanted.isLive() ? Freed.NOTHING : Freed.seriesOf(tx, found, clock.instant());
+                (tx, found) -> wanted.isLive() ? Freed.NOTHING : Freed.seriesOf(tx.bookings(), found, clock.instant());
         return lifecycle.changeInPlace(transactions, find, frees, (locks, booking) -> {
             if (booking.state().status() == wanted.status()) {
                 return locks.view(booking);

@@ -14,7 +14,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.studio.internal.BookingTerms;
-import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
@@ -57,11 +56,12 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
                         .withdraw(BookingMails.TO_APPROVE, erased.booking().id());
         }
         changeByStudio(event, locks)
-                .ifPresent(change -> CallRepository.follow(
-                        locks.tx(),
-                        locks.member(event.booking().memberId()),
-                        event.booking().id(),
-                        List.of(change)));
+                .ifPresent(change -> locks.tx()
+                        .calls()
+                        .follow(
+                                locks.member(event.booking().memberId()),
+                                event.booking().id(),
+                                List.of(change)));
     }
 
     /** Returns what the member did not do themselves, unless a summary reports it. */
@@ -100,18 +100,18 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
                         .filter(row -> row.getKey().slot().start().equals(start)))
                 .filter(row -> row.getKey().isAhead(clock.instant())
                         && !row.getKey().slot().overlaps(period))
-                .forEach(row -> CallRepository.follow(
-                        tx, row.getValue(), null, List.of(Change.of(Topic.CALLED_OFF, row.getKey()))));
+                .forEach(row ->
+                        tx.calls().follow(row.getValue(), null, List.of(Change.of(Topic.CALLED_OFF, row.getKey()))));
     }
 
     private static boolean isApproval(BookingEvent.StatusChanged changed) {
-        return isPending(changed.before())
+        return changed.before().awaitsDecision()
                 && !changed.before().details().offered()
                 && changed.booking().state().status() == BookingState.Status.CONFIRMED;
     }
 
     private static boolean needsOwnDecision(Booking booking) {
-        return isPending(booking)
+        return booking.awaitsDecision()
                 && !booking.details().offered()
                 && booking.details().seriesId() == null;
     }
@@ -128,7 +128,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
             announce(
                     locks,
                     moved,
-                    isPending(moved.before()) ? null : moved.before().slot());
+                    moved.before().awaitsDecision() ? null : moved.before().slot());
         }
     }
 
@@ -138,7 +138,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
         if (!changed.notifyMember()) {
             return;
         }
-        if (isPending(changed.before()) && booking.state().status() == BookingState.Status.CANCELLED) {
+        if (changed.before().awaitsDecision() && booking.state().status() == BookingState.Status.CANCELLED) {
             Member member = locks.member(booking.memberId());
             if (member.hasEmail()) {
                 send(
@@ -164,7 +164,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
             boolean fromWaitlist = event instanceof BookingEvent.Created created && created.fromWaitlist();
             send(email.write(locks.resource(booking.resourceId()), movedFrom, fromWaitlist), event, locks);
         }
-        if (isPending(booking) && !email.needsAddress()) {
+        if (booking.awaitsDecision() && !email.needsAddress()) {
             requestApproval(locks, List.of(booking));
         }
     }
@@ -192,13 +192,9 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
     }
 
     private static void withdrawApprovalRequest(Transaction tx, Booking before) {
-        if (isPending(before)) {
+        if (before.awaitsDecision()) {
             tx.outbox().withdraw(BookingMails.TO_APPROVE, before.id());
         }
-    }
-
-    static boolean isPending(Booking booking) {
-        return booking.state().status() == BookingState.Status.PENDING;
     }
 
     /** Whether this member's requests reach the studio only after they confirm their address. */

@@ -16,6 +16,7 @@ import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -97,16 +98,6 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         return changes().reschedule(actor, id, slot, options);
     }
 
-    /** Adds someone who came to a session that has ended. If she lacks a pass, a single visit can be issued with the booking. */
-    public Booking addAttendee(Member actor, Wish wish, boolean singleVisit) {
-        return new RegisterCorrections(transactions, approvals.lifecycle()).addAttendee(actor, wish, singleVisit);
-    }
-
-    /** Records that a session which has ended did not take place, and returns how many bookings that cancelled. */
-    public int recordNotHeld(Member actor, UUID resourceId, Slot session, String reason) {
-        return new RegisterCorrections(transactions, approvals.lifecycle()).recordNotHeld(actor, resourceId, session, reason);
-    }
-
     private BookingChanges changes() {
         return new BookingChanges(transactions, approvals, clock);
     }
@@ -120,8 +111,6 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
             return new Page<>(BookingView.read(tx, page.items(), clock.instant()), page.next());
         });
     }
-
-    public record Visit(Booking booking, Resource resource, Member member) {}
 
     public Visit visit(Member reader, UUID id) {
         return transactions.call(tx -> {

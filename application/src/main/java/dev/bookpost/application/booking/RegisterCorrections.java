@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Corrects a session after it has ended. Only the staff's pages do this. */
 @NullMarked
-record RegisterCorrections(Transactions transactions, BookingLifecycle lifecycle) {
+public record RegisterCorrections(Transactions transactions, BookingLifecycle lifecycle) {
 
     /**
      * Adds someone who came, as present and without an email. Repeating the wish's key adds nobody.
      *
      * @param singleVisit whether a member who lacks a pass for that date gets one for this booking
      */
-    Booking addAttendee(Member actor, Wish wish, boolean singleVisit) {
+    public Booking addAttendee(Member actor, Wish wish, boolean singleVisit) {
         Access.toRunDesk(actor);
         UUID id = RequestKeys.bookingId(actor.id(), wish.requestKey());
         int request = NewBookings.hashOf(wish, "", null);
@@ -94,7 +94,7 @@ record RegisterCorrections(Transactions transactions, BookingLifecycle lifecycle
     }
 
     /** Closes a session that did not take place, and cancels or excuses its bookings. Returns how many were cancelled. */
-    int recordNotHeld(Member actor, UUID resourceId, Slot slot, @Nullable String typedReason) {
+    public int recordNotHeld(Member actor, UUID resourceId, Slot slot, @Nullable String typedReason) {
         Access.toRunDesk(actor);
         String reason = Bookings.cleanReason(typedReason);
         return transactions.call(tx -> {

@@ -6,7 +6,6 @@ import dev.bookpost.application.booking.internal.ChangedSessions;
 import dev.bookpost.application.booking.internal.ClosedTimes;
 import dev.bookpost.application.booking.internal.NextTime;
 import dev.bookpost.application.member.Access;
-import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
@@ -83,11 +82,10 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     /** Operators created before the studio had a time zone got the default one. */
     private static void adoptFirstZone(Transaction tx, ZoneId before, ZoneId chosen) {
-        Profile inChosenZone = new Profile(null, null, null, chosen.getId(), null);
         tx.members().operators().stream()
                 .flatMap(operator -> tx.members().lock(operator.id()).stream())
                 .filter(operator -> operator.zone().equals(before))
-                .forEach(operator -> tx.members().save(inChosenZone.applyTo(operator)));
+                .forEach(operator -> tx.members().save(operator.withZone(chosen)));
     }
 
     /** Withdraws or restores the reminders of the times that were closed or reopened, and returns lost visits. */

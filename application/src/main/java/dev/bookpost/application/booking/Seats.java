@@ -74,7 +74,7 @@ public final class Seats {
         if (ahead.overlapping(memberId, slot).findAny().isPresent()) {
             return Optional.of(Code.ALREADY_BOOKED);
         }
-        return !actorRole.runsDesk() && Approvals.isAtLimit(ahead.bookingsOf(memberId), resource)
+        return !actorRole.runsDesk() && RequestRules.isAtLimit(ahead.bookingsOf(memberId), resource)
                 ? Optional.of(Code.TOO_MANY_BOOKINGS)
                 : Optional.empty();
     }
@@ -86,7 +86,7 @@ public final class Seats {
     public BookingState initialState(Member actor, UUID resourceId, Slot slot) {
         return actor.role().runsDesk()
                 ? BookingState.confirmed(lifecycle.now())
-                : Approvals.stateFor(locks.resource(resourceId), slot, lifecycle.now());
+                : RequestRules.stateFor(locks.resource(resourceId), slot, lifecycle.now());
     }
     /** Books a request that passed {@link #objectionTo}. The caller emails the member. */
     public Booking take(

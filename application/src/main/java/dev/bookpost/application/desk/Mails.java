@@ -16,8 +16,8 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailPreview;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.Stats;
@@ -76,7 +76,7 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
         return exact;
     }
 
-    public OperatorRepository.Overview overview(Member reader, Instant since) {
+    public Overview overview(Member reader, Instant since) {
         return as(reader, operations -> operations.status().overview(since));
     }
 

@@ -1,12 +1,12 @@
 package dev.bookpost.application.directory;
 
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.directory.internal.VisitBatches;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.text.Localized;

@@ -2,7 +2,6 @@ package dev.bookpost.application.feed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.internal.Remarks;
 import dev.bookpost.application.directory.internal.VisitBatches;
 import dev.bookpost.domain.Page;
@@ -16,6 +15,7 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Instant;

@@ -5,6 +5,7 @@ import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Branding;
+import dev.bookpost.application.booking.RegisterCorrections;
 import dev.bookpost.application.booking.Reminders;
 import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.internal.SlotSearch;
@@ -78,6 +79,7 @@ public final class UseCases {
     private final WeeklySeries series;
     private final CourseDates courseDates;
     private final AttendanceRegister attendance;
+    private final RegisterCorrections corrections;
     private final Passes passes;
     private final BookingSummaries summaries;
     private final Timetable timetable;
@@ -133,6 +135,7 @@ public final class UseCases {
         series = new WeeklySeries(transactions, approvals, clock);
         courseDates = new CourseDates(transactions, clock);
         attendance = new AttendanceRegister(transactions, lifecycle, clock);
+        corrections = new RegisterCorrections(transactions, lifecycle);
         passes = new Passes(transactions);
         summaries = new BookingSummaries(transactions, clock);
         timetable = new Timetable(transactions, lifecycle, clock);
@@ -245,6 +248,10 @@ public final class UseCases {
 
     public AttendanceRegister attendance() {
         return attendance;
+    }
+
+    public RegisterCorrections corrections() {
+        return corrections;
     }
 
     public Passes passes() {

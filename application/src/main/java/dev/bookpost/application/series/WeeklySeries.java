@@ -202,8 +202,9 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         String reason = Bookings.cleanReason(typedReason);
         return transactions.callAsWriter(tx -> {
             Booking found = Bookings.visible(tx, actor, bookingId);
-            BookingLocks locks =
-                    approvals.lifecycle().lockFor(tx, List.of(found), Freed.seriesOf(tx, found, clock.instant()));
+            BookingLocks locks = approvals
+                    .lifecycle()
+                    .lockFor(tx, List.of(found), Freed.seriesOf(tx.bookings(), found, clock.instant()));
             Access.refuseIfRevoked(tx, actor);
             Resource resource = locks.resource(found.resourceId());
             Cancellation cancellation = Cancellation.by(locks.facts(), actor, found, consent, reason, clock.instant());

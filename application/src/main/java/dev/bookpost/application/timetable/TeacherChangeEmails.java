@@ -5,7 +5,6 @@ import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.notice.Notice;
-import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import java.time.Instant;
@@ -27,8 +26,9 @@ public record TeacherChangeEmails() implements BookingListener {
                         "/bookings/" + booking.id(),
                         now)
                 .send(locks.tx().outbox(), locks.member(booking.memberId()), teacher, group);
-        CallRepository.follow(
-                locks.tx(), locks.member(booking.memberId()), booking.id(), List.of(Change.of(Topic.TEACHER, booking)));
+        locks.tx()
+                .calls()
+                .follow(locks.member(booking.memberId()), booking.id(), List.of(Change.of(Topic.TEACHER, booking)));
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.bookpost.application.timetable;
 
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.Reminders;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.internal.OffSchedule;
@@ -23,6 +22,7 @@ import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.booking.internal.DayRange;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;

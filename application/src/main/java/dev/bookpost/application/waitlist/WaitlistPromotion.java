@@ -19,7 +19,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.notice.Notice;
-import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
@@ -177,11 +176,12 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                             locks.tx().outbox(),
                             locks.member(entry.memberId()),
                             locks.notes().closingReason());
-            CallRepository.follow(
-                    locks.tx(),
-                    locks.member(entry.memberId()),
-                    entry.memberId(),
-                    List.of(new Change(Topic.WAITLIST_ENDED, entry.resourceId(), null, entry.slot(), null)));
+            locks.tx()
+                    .calls()
+                    .follow(
+                            locks.member(entry.memberId()),
+                            entry.memberId(),
+                            List.of(new Change(Topic.WAITLIST_ENDED, entry.resourceId(), null, entry.slot(), null)));
         }
     }
 

@@ -60,4 +60,8 @@ public record Booking(
     public boolean takesAttendance(Instant now) {
         return state.status() == BookingState.Status.CONFIRMED && !now.plus(Duration.ofHours(1)).isBefore(slot.start());
     }
+
+    public boolean awaitsDecision() {
+        return state.status() == BookingState.Status.PENDING;
+    }
 }

@@ -1,10 +1,7 @@
 package dev.bookpost.domain.booking;
 
-import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.text.Texts;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
@@ -28,20 +25,6 @@ public record MailWords(String subject, String first, String second) {
                         kind + ".text" + cause, booking ? texts.get("mail.hello", "{name}") : "{studio}",
                         "{before}", "{until}", "{name}"),
                 texts.get(kind + ".more"));
-    }
-
-    /** The studio's own invitation is written for members, so staff get a standard one that names their role. */
-    public static MailWords staffInvitation(Member staff) {
-        Texts texts = new Texts(staff.locale());
-        MailWords usual = usual(MemberMails.INVITATION, texts);
-        String text = texts.get("staff.invitation", "{studio}", texts.get("role." + staff.role()));
-        return new MailWords(usual.subject(), text, usual.second());
-    }
-
-    /** Adds to an invitation how long its link works, which depends on the kind of email that carries it. */
-    public MailWords withLinkLifetime(String kind, Locale locale) {
-        String key = kind.equals(MemberMails.PASSWORD_RESET) ? "member-invitation.hour" : "member-invitation.week";
-        return new MailWords(subject, first, (second + " " + new Texts(locale).get(key)).strip());
     }
 
     /** Those that the words have, and for a booking also its title and place. */

@@ -51,6 +51,10 @@ public record Member(
         return new Member(id, email, emailConfirmed, name, phone, chosen, zone, role, reminders);
     }
 
+    public Member withZone(ZoneId chosen) {
+        return new Member(id, email, emailConfirmed, name, phone, locale, chosen, role, reminders);
+    }
+
     /** Returns the placeholder for a member who has no email address. */
     public static EmailAddress noEmail(UUID unique) {
         return new EmailAddress(unique + "@" + NO_EMAIL_DOMAIN);

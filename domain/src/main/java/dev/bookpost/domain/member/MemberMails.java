@@ -5,7 +5,9 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Letterhead;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.text.Texts;
 import java.time.Instant;
+import java.util.Locale;
 
 /** The mails about membership. They name nobody: a stranger may have typed the name, and the address. */
 public final class MemberMails {
@@ -72,11 +74,25 @@ public final class MemberMails {
         String secret = token == null ? null : token.text();
         Instant expiresAt = token == null ? null : token.expiresAt();
         boolean invitesStaff = text.equals(INVITATION) && token != null && member.role() != Role.MEMBER;
-        MailWords words = invitesStaff ? MailWords.staffInvitation(member) : studio.words(text, member.locale());
+        MailWords words = invitesStaff ? staffInvitation(member) : studio.words(text, member.locale());
         if (text.equals(INVITATION) && token != null) {
-            words = words.withLinkLifetime(kind, member.locale());
+            words = withLinkLifetime(words, kind, member.locale());
         }
         Contents contents = new Contents(studio.letterhead(member.locale()), text, words, page, secret);
         return new NewMail(kind, member.id(), null, recipient, member.locale(), contents, null, expiresAt);
+    }
+
+    /** The studio's own invitation is written for members, so staff get a standard one that names their role. */
+    private static MailWords staffInvitation(Member staff) {
+        Texts texts = new Texts(staff.locale());
+        MailWords usual = MailWords.usual(INVITATION, texts);
+        String text = texts.get("staff.invitation", "{studio}", texts.get("role." + staff.role()));
+        return new MailWords(usual.subject(), text, usual.second());
+    }
+
+    /** Adds to an invitation how long its link works, which depends on the kind of email that carries it. */
+    private static MailWords withLinkLifetime(MailWords words, String kind, Locale locale) {
+        String key = kind.equals(PASSWORD_RESET) ? "member-invitation.hour" : "member-invitation.week";
+        return new MailWords(words.subject(), words.first(), (words.second() + " " + new Texts(locale).get(key)).strip());
     }
 }

@@ -1,7 +1,5 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.OperatorRepository.Overview;
-
 /** Whether mails leave, and if not, why. */
 public enum MailFlow {
     FLOWING, PAUSED, NO_DISPATCHER, UNREACHABLE, NOT_ENCRYPTED, PASSWORD_REFUSED, SENDER_REFUSED, REJECTING,

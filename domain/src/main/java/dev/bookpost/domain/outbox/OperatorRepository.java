@@ -78,30 +78,6 @@ public interface OperatorRepository {
 
     Stats stats();
 
-    /** @param waiting mails that were due in this minute and have not left */
-    record Minute(Instant at, int sent, int waiting) {}
-
-    /** @param reply the most frequent answer of a relay */
-    record DeadGroup(Reason reason, int mails, Instant latest, String reply) {}
-
-    /**
-     * Everything at a glance. Numbers end at {@link #MOST_COUNTED}.
-     *
-     * @param lateSeconds for how long a mail has been waiting that could leave
-     * @param publishedForSeconds for how long a mail has been waiting in Kafka
-     * @param waiting those whose time has come, in hand or not
-     * @param oldestSeconds for how long the first of them has been waiting
-     * @param retrying those that wait after a rejection
-     * @param slowestSeconds from when a mail was due until it was sent
-     * @param lastHour without minutes in which nothing happened
-     */
-    record Overview(
-            Stats stats, int lateSeconds, int publishedForSeconds, int waiting, int oldestSeconds, int retrying,
-            int sent, int slowestSeconds, List<Minute> lastHour, List<DeadGroup> dead, DeliveryFigures delivery) {
-    }
-
-    int MOST_COUNTED = 10_001;
-
     /** @param since from when on sent mails count */
     Overview overview(Instant since);
 
@@ -110,14 +86,14 @@ public interface OperatorRepository {
 
     /**
      * Returns the addresses to which more than this many emails became due in the period up to now, and were not cancelled.
-     * Only the newest {@link #MOST_COUNTED} emails are read.
+     * Only the newest {@link Overview#MOST_COUNTED} emails are read.
      */
     List<BusyRecipient> busyRecipients(int emails, Duration period);
 
-    /** Returns the emails that a failure is delaying, up to {@link #MOST_COUNTED}. */
+    /** Returns the emails that a failure is delaying, up to {@link Overview#MOST_COUNTED}. */
     DelayedEmails delayed();
 
-    /** Returns up to {@link #MOST_COUNTED} emails that are still {@code SENDING} after their lease has ended. */
+    /** Returns up to {@link Overview#MOST_COUNTED} emails that are still {@code SENDING} after their lease has ended. */
     List<UUID> findAbandoned();
 
     /** Splits the ids so that discarding one part deletes a limited number of bytes. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 public record OutboxActivity(Stats stats, int waiting, int oldestWaitingSeconds, int sent) {
 
     /** Extracts the activity from the console's overview. */
-    public static OutboxActivity of(OperatorRepository.Overview overview) {
+    public static OutboxActivity of(Overview overview) {
         return new OutboxActivity(overview.stats(), overview.waiting(), overview.oldestSeconds(), overview.sent());
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds the emails that have died, expired or become delayed since a given time, inside an open transaction. Reports and the
- * console both read it. Each list ends at {@link OperatorRepository#MOST_COUNTED} emails.
+ * console both read it. Each list ends at {@link Overview#MOST_COUNTED} emails.
  */
 @NullMarked
 public interface ProblemRepository {

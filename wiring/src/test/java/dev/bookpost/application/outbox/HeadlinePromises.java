@@ -3,7 +3,7 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
@@ -87,7 +87,7 @@ final class HeadlinePromises {
         int waiting = (int) store.queued().count();
         Stats stats = new Stats(waiting, 0, 0, 0, 0, 0, store.pausedSince != null, new Relay(state, null, null), null);
         return new Headline(
-                MailFlow.of(new OperatorRepository.Overview(
+                MailFlow.of(new Overview(
                         stats, 0, 0, waiting, 0, 0, 0, 0, List.of(), List.of(), new DeliveryFigures(0, 0, List.of()))),
                 store.delayed(),
                 store.readProblems(all -> Losses.since(all, store.now().minus(Headline.PERIOD))),

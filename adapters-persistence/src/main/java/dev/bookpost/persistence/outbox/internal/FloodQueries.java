@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.internal.storage.Portions;
 import java.time.Instant;
@@ -65,7 +66,7 @@ public record FloodQueries(
         return db.select(recipient, DSL.count(), DSL.max(id.cast(SQLDataType.CHAR(36))))
                 .from(emails)
                 .where(
-                        seq.gt(newest - OperatorRepository.MOST_COUNTED),
+                        seq.gt(newest - Overview.MOST_COUNTED),
                         dueAt.between(from, to),
                         state.notIn(CANCELLED),
                         DSL.length(recipient).gt(0))

@@ -10,7 +10,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
@@ -84,7 +83,7 @@ public record CurrentDetailsEmail(BookingLocks locks, Predicate<Member> waitsFor
                 member,
                 missed);
         news.ifPresent(untold::settle);
-        CallRepository.follow(tx, member, booking.id(), untoldChanges);
+        tx.calls().follow(member, booking.id(), untoldChanges);
     }
 
     private void write(Booking booking, Member member, List<Change> missed) {

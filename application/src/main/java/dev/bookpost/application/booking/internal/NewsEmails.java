@@ -10,7 +10,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.notice.internal.DetailsNotice;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
@@ -57,11 +56,13 @@ public record NewsEmails(BookingLocks locks, Instant now) {
             if (member.hasEmail()) {
                 tx.outbox().add(compose(member, dates));
             }
-            CallRepository.follow(
-                    tx,
-                    member,
-                    dates.getFirst().booking().id(),
-                    dates.stream().flatMap(date -> date.changes().stream()).toList());
+            tx.calls()
+                    .follow(
+                            member,
+                            dates.getFirst().booking().id(),
+                            dates.stream()
+                                    .flatMap(date -> date.changes().stream())
+                                    .toList());
         }
         news.forEach(new Untold(tx, now)::settle);
     }

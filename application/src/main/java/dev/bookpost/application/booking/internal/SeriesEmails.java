@@ -26,24 +26,28 @@ public record SeriesEmails(BookingFacts facts) {
         if (member.hasEmail()) {
             enqueue(dates, resource, member, byDesk);
         }
-        CallRepository.follow(
-                facts.tx(),
-                member,
-                dates.getFirst().id(),
-                dates.stream().flatMap(date -> Change.ofEnded(date).stream()).toList());
+        facts.tx()
+                .calls()
+                .follow(
+                        member,
+                        dates.getFirst().id(),
+                        dates.stream()
+                                .flatMap(date -> Change.ofEnded(date).stream())
+                                .toList());
     }
 
     /** Like {@link #send}, for the outcome of a request. */
     public void sendDecision(List<Booking> dates, Resource resource, Member member) {
         send(dates, resource, member, false);
-        CallRepository.follow(
-                facts.tx(),
-                member,
-                dates.getFirst().id(),
-                dates.stream()
-                        .filter(date -> date.state().isLive())
-                        .map(date -> Change.of(CallRepository.Topic.APPROVED, date))
-                        .toList());
+        facts.tx()
+                .calls()
+                .follow(
+                        member,
+                        dates.getFirst().id(),
+                        dates.stream()
+                                .filter(date -> date.state().isLive())
+                                .map(date -> Change.of(CallRepository.Topic.APPROVED, date))
+                                .toList());
     }
 
     private void enqueue(List<Booking> dates, Resource resource, Member member, boolean byDesk) {

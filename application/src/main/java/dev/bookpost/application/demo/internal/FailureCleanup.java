@@ -5,8 +5,8 @@ import dev.bookpost.application.outbox.internal.operations.Operator;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailFlow;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorTransactions;
+import dev.bookpost.domain.outbox.Overview;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
@@ -26,10 +26,10 @@ public final class FailureCleanup {
      * minutes away. An operator's pause stays. Call it when the server accepts emails again.
      */
     public void run() {
-        operations.suppressed().list(new Page.Request(null, OperatorRepository.MOST_COUNTED)).items().stream()
+        operations.suppressed().list(new Page.Request(null, Overview.MOST_COUNTED)).items().stream()
                 .filter(suppression -> String.valueOf(suppression.reply()).endsWith(TestMailServer.SIMULATED))
                 .forEach(suppression -> operations.suppressed().lift(new EmailAddress(suppression.address())));
-        OperatorRepository.Overview now = overview();
+        Overview now = overview();
         if (!now.stats().paused() && (now.waiting() > 0 || MailFlow.of(now) != MailFlow.FLOWING)) {
             operations.control().setPaused(false);
         }
@@ -50,11 +50,11 @@ public final class FailureCleanup {
     }
 
     private boolean isSending() {
-        OperatorRepository.Overview now = overview();
+        Overview now = overview();
         return !now.stats().paused() && now.waiting() > 0;
     }
 
-    private OperatorRepository.Overview overview() {
+    private Overview overview() {
         return operations.status().overview(operations.now());
     }
 }

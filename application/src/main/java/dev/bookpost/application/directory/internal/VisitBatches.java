@@ -1,10 +1,10 @@
 package dev.bookpost.application.directory.internal;
 
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import java.util.Map;
 import java.util.UUID;

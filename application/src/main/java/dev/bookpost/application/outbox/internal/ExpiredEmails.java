@@ -5,9 +5,9 @@ import dev.bookpost.application.outbox.internal.writes.RowWriteException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.Overview;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -37,7 +37,7 @@ final class ExpiredEmails {
     /** Ends as many as a report can count, and never throws. Each of them is news, so another check soon ends the rest. */
     void end() {
         try {
-            for (int done = 0; done < OperatorRepository.MOST_COUNTED; done += BATCH) {
+            for (int done = 0; done < Overview.MOST_COUNTED; done += BATCH) {
                 long start = System.nanoTime();
                 List<Mail> ended = RowWriteException.attempt(transactions, System::nanoTime, ExpiredEmails::endBatch);
                 hasWarned = false;

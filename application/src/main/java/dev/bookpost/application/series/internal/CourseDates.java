@@ -1,6 +1,6 @@
 package dev.bookpost.application.series.internal;
 
-import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.RequestRules;
 import dev.bookpost.application.booking.internal.HeldSessions;
 import dev.bookpost.application.booking.internal.MemberPasses;
 import dev.bookpost.application.booking.internal.OwnOverlaps;
@@ -104,7 +104,7 @@ public record CourseDates(Transactions transactions, Clock clock) {
             this.overlaps = new OwnOverlaps(tx, upcoming, now);
             this.passes = new MemberPasses(tx, Set.of(memberId), now);
             this.bookingsLeft =
-                    member.role().runsDesk() ? Integer.MAX_VALUE : Approvals.bookingsLeft(upcoming, resource);
+                    member.role().runsDesk() ? Integer.MAX_VALUE : RequestRules.bookingsLeft(upcoming, resource);
         }
 
         boolean has(Slot slot) {

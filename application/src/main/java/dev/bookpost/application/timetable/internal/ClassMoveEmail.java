@@ -17,7 +17,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.notice.internal.SummaryNotice;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.Workshop;
@@ -97,7 +96,7 @@ final class ClassMoveEmail {
         if (member.hasEmail()) {
             enqueue(locks, resource, member, now);
         }
-        CallRepository.follow(tx, member, reference(member), changes);
+        tx.calls().follow(member, reference(member), changes);
     }
 
     private UUID reference(Member member) {

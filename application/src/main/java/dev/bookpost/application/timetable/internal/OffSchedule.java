@@ -1,10 +1,10 @@
 package dev.bookpost.application.timetable.internal;
 
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Visit;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;

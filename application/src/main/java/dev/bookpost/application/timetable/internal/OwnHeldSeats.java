@@ -1,6 +1,5 @@
 package dev.bookpost.application.timetable.internal;
 
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.internal.HeldSessions;
 import dev.bookpost.application.booking.internal.SeatHolds;
 import dev.bookpost.domain.Transactions;
@@ -9,6 +8,7 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Visit;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;

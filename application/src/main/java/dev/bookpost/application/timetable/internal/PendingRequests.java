@@ -1,7 +1,6 @@
 package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.booking.Approvals;
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.internal.BookingEmails;
 import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.member.Access;
@@ -11,6 +10,7 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Texts;
 import java.time.Clock;

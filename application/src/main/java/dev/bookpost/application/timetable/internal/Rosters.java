@@ -2,7 +2,6 @@ package dev.bookpost.application.timetable.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page;
@@ -14,6 +13,7 @@ import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import java.text.Collator;
 import java.time.Clock;

@@ -1,6 +1,5 @@
 package dev.bookpost.domain.studio.internal;
 
-import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
@@ -99,9 +98,9 @@ public interface CallRepository {
      * Follows the email with this reference that was just queued for the member. Without an address or a reference, the
      * member is listed at once.
      */
-    static void follow(Transaction tx, Member member, @Nullable UUID reference, List<Change> changes) {
+    default void follow(Member member, @Nullable UUID reference, List<Change> changes) {
         if (!changes.isEmpty()) {
-            tx.calls().add(member, reference, changes);
+            add(member, reference, changes);
         }
     }
 

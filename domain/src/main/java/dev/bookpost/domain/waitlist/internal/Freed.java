@@ -1,7 +1,7 @@
 package dev.bookpost.domain.waitlist.internal;
 
-import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository;
 import dev.bookpost.domain.booking.Slot;
 import java.time.Instant;
 import java.util.Collection;
@@ -29,12 +29,12 @@ public record Freed(List<UUID> bookingIds, List<Slot> periods, boolean anyTime) 
     }
 
     /** Returns the seats of a booking and, if it is a date of a series, of the series' upcoming dates. */
-    public static Freed seriesOf(Transaction tx, Booking booking, Instant now) {
+    public static Freed seriesOf(BookingRepository bookings, Booking booking, Instant now) {
         UUID seriesId = booking.details().seriesId();
         Freed own = seatsOf(List.of(booking));
         return seriesId == null
                 ? own
-                : own.andSeatsOf(tx.bookings().findAhead(booking.memberId(), now).stream()
+                : own.andSeatsOf(bookings.findAhead(booking.memberId(), now).stream()
                         .filter(date -> seriesId.equals(date.details().seriesId()))
                         .toList());
     }

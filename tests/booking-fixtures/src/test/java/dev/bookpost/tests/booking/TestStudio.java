@@ -20,6 +20,7 @@ import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.internal.DispatcherHealth;
+import dev.bookpost.http.pages.StudioRoutes;
 import dev.bookpost.http.pages.internal.PageFeatures;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.tests.Browser;
@@ -135,13 +136,11 @@ public final class TestStudio implements AutoCloseable {
                 () -> true,
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
                 new DispatcherHealth(() -> false, () -> false, () -> false, true, CaptureMode.OFF, () -> 0));
-        return new HttpServer(
-                new HttpSettings("127.0.0.1", 0, null, "", throttleFactor, publicUrl, false),
-                useCases,
-                monitoring,
-                null,
-                List.of(),
-                PageFeatures.NONE);
+        return new StudioRoutes(
+                        new HttpSettings("127.0.0.1", 0, null, "", throttleFactor, publicUrl, false),
+                        useCases,
+                        PageFeatures.NONE)
+                .serve(monitoring, null, List.of());
     }
 
     public Person member(String name) {

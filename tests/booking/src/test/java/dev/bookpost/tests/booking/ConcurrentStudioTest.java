@@ -3,7 +3,6 @@ package dev.bookpost.tests.booking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.MoveOptions;
 import dev.bookpost.application.booking.internal.ChangeConsent;
 import dev.bookpost.domain.Refusal;
@@ -11,6 +10,7 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.booking.TestStudio.Person;

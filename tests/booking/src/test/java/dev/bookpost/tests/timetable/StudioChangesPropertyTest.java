@@ -16,6 +16,7 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.booking.Visit;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.tests.booking.MovableClock;
@@ -305,7 +306,7 @@ class StudioChangesPropertyTest {
                         .reduce(0L, Math::max);
         return new Standing(
                 useCases.bookings().upcoming(member).stream()
-                        .map(Bookings.Visit::booking)
+                        .map(Visit::booking)
                         .filter(booking -> isUpcoming(booking.slot()))
                         .toList(),
                 useCases.waitlists().list(owner, own).stream()

@@ -13,8 +13,8 @@ import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Outbox;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.persistence.outbox.JooqOutbox;
@@ -190,7 +190,7 @@ public abstract class OutboxFixture {
         assertThat(provider.recipients()).hasSize(emails).doesNotHaveDuplicates();
     }
 
-    protected OperatorRepository.Overview overview() {
+    protected Overview overview() {
         return newStore().manage(repository -> repository.overview(Instant.EPOCH));
     }
 

@@ -6,9 +6,9 @@ import dev.bookpost.application.outbox.TestAlerts;
 import dev.bookpost.application.outbox.internal.alerts.OperatorAlerts;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.DispatcherReport;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
@@ -58,7 +58,7 @@ class AlertsTest extends OutboxFixture {
     }
 
     /** Ignores the test's clock, which runs ahead of the database's. */
-    private OperatorRepository.Overview read() {
+    private Overview read() {
         if (databaseIsDown) {
             throw new IllegalStateException("unavailable");
         }

@@ -18,8 +18,9 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
-import dev.bookpost.domain.outbox.OperatorRepository.DeadGroup;
-import dev.bookpost.domain.outbox.OperatorRepository.Minute;
+import dev.bookpost.domain.outbox.Overview;
+import dev.bookpost.domain.outbox.Overview.DeadGroup;
+import dev.bookpost.domain.outbox.Overview.Minute;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
@@ -183,7 +184,7 @@ abstract class OperatorContract extends StoreFixture {
         commit(welcome(ANN));
         commit(welcome(ANN).dueAt(Instant.parse("2999-01-01T00:00:00Z")));
 
-        OperatorRepository.Overview overview = operations().status().overview(Instant.EPOCH);
+        Overview overview = operations().status().overview(Instant.EPOCH);
 
         assertThat(overview.stats())
                 .usingRecursiveComparison()

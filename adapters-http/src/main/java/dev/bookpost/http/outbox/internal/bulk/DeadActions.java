@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Requeues or discards many dead emails. */
 record DeadActions(BulkForm form) {
 
-    private static final int MOST_GROUPED = OperatorRepository.MOST_COUNTED - 1;
+    private static final int MOST_GROUPED = Overview.MOST_COUNTED - 1;
 
     ConsoleResponse ask() {
         Visit visit = form.visit();

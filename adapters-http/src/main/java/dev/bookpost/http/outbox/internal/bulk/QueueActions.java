@@ -4,7 +4,7 @@ import dev.bookpost.application.outbox.internal.operations.QueuedEmails;
 import dev.bookpost.application.outbox.internal.operations.StaleCountException;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.http.outbox.internal.visit.ConsoleError;
 import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
 import dev.bookpost.http.outbox.internal.visit.Visit;
@@ -24,7 +24,7 @@ record QueueActions(BulkForm form) {
         SelectionSummary summary = new SelectionSummary(form);
         queued.upTo(count.upTo())
                 .forEachBatch(
-                        Math.min(found, OperatorRepository.MOST_COUNTED - 1),
+                        Math.min(found, Overview.MOST_COUNTED - 1),
                         batch -> summary.add(visit.operations().losses().outlinesOf(batch).stream()
                                 .map(email -> new SelectionSummary.Item(email, "", false, false))
                                 .toList()));
@@ -35,7 +35,7 @@ record QueueActions(BulkForm form) {
         if (found > 0) {
             lines.addAll(List.of(form.text(".will", found), visit.text("check.discard.queued")));
         }
-        if (found >= OperatorRepository.MOST_COUNTED) {
+        if (found >= Overview.MOST_COUNTED) {
             lines.add(visit.text("check.cut", summary.emails()));
         }
         BulkPage.Confirmation confirmation = new BulkPage.Confirmation(

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.outbox.internal.resend.LossSelection;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.domain.outbox.internal.resend.EmailOutline;
 import dev.bookpost.domain.outbox.internal.resend.LossRepository;
@@ -45,7 +45,7 @@ public record UndeliveredActions(BulkForm form) {
         Map<LossCause, String> causeNames = new LinkedHashMap<>();
         boolean isCut = selection.list(
                 visit.operations(),
-                OperatorRepository.MOST_COUNTED,
+                Overview.MOST_COUNTED,
                 batch -> summary.add(
                         batch.stream().map(loss -> itemOf(loss, causeNames)).toList()));
         List<EmailOutline> checked =
@@ -80,8 +80,7 @@ public record UndeliveredActions(BulkForm form) {
     private List<String> remarks(SelectionSummary summary, boolean isCut) {
         List<String> lines = form.remarks(summary.emails());
         if (isCut) {
-            lines.add(
-                    form.visit().text("check.older", Math.min(summary.emails(), OperatorRepository.MOST_COUNTED - 1)));
+            lines.add(form.visit().text("check.older", Math.min(summary.emails(), Overview.MOST_COUNTED - 1)));
         }
         return lines;
     }
@@ -148,7 +147,7 @@ public record UndeliveredActions(BulkForm form) {
                                 resends -> resends.resendAll(selection, form.takesLeftOut(), progress.cursor()))
                         : visit.dismissing(dismissals -> dismissals.dismissAll(selection, progress.cursor())));
         if (progress.cursor().hasStopped()) {
-            return progress.show(expected < OperatorRepository.MOST_COUNTED ? expected : 0);
+            return progress.show(expected < Overview.MOST_COUNTED ? expected : 0);
         }
         return progress.showResult(
                 expected > progress.found()

@@ -2,7 +2,7 @@ package dev.bookpost.http.outbox.internal.list;
 
 import dev.bookpost.application.outbox.internal.operations.Tab;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.http.outbox.internal.visit.LossSearch;
 import dev.bookpost.http.outbox.internal.visit.Search;
 import dev.bookpost.http.outbox.internal.visit.SearchText;
@@ -55,8 +55,7 @@ final class SearchWindow {
     }
 
     private static boolean isMany(Visit visit, EmailQuery query) {
-        return visit.operations().emails().count(query, OperatorRepository.MOST_COUNTED)
-                == OperatorRepository.MOST_COUNTED;
+        return visit.operations().emails().count(query, Overview.MOST_COUNTED) == Overview.MOST_COUNTED;
     }
 
     private static boolean isByLoss(Visit visit) {

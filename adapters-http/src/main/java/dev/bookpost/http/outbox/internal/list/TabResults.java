@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.application.outbox.internal.operations.LossQueries;
 import dev.bookpost.application.outbox.internal.operations.Tab;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.http.outbox.internal.visit.Search;
 import dev.bookpost.http.outbox.internal.visit.Visit;
@@ -80,13 +80,13 @@ public record TabResults(
     }
 
     private static LossQueries.Count count(Visit visit, EmailQuery query) {
-        return new LossQueries.Count(visit.operations().emails().count(query, OperatorRepository.MOST_COUNTED), true);
+        return new LossQueries.Count(visit.operations().emails().count(query, Overview.MOST_COUNTED), true);
     }
 
     /** Returns a tab's count, such as "12" or "100+", or an empty string if nothing is known. */
     public String countOf(Tab tab, Words words) {
         LossQueries.Count count = requireNonNull(counts.get(tab));
-        if (count.isExact() || count.emails() >= OperatorRepository.MOST_COUNTED) {
+        if (count.isExact() || count.emails() >= Overview.MOST_COUNTED) {
             return words.number(count.emails());
         }
         return count.emails() == 0 ? "" : words.text("number.more", count.emails());

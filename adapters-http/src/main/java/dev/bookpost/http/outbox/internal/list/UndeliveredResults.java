@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.outbox.internal.resend.LossFilter;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
 import dev.bookpost.http.outbox.internal.visit.LossSearch;
 import dev.bookpost.http.outbox.internal.visit.Visit;
@@ -47,12 +47,12 @@ record UndeliveredResults(List<UUID> ids, List<LossCause> causes, boolean isCut)
     /** Returns the results of a list, with all the causes that its search could be filtered by. */
     static UndeliveredResults forList(Visit visit, EmailQuery query) {
         LossFilter filter = LossSearch.filterOf(visit);
-        UndeliveredResults found = find(visit, query, filter, OperatorRepository.MOST_COUNTED);
+        UndeliveredResults found = find(visit, query, filter, Overview.MOST_COUNTED);
         return filter.cause() == null
                 ? found
                 : new UndeliveredResults(
                         found.ids(),
-                        find(visit, query, LossFilter.ANY, OperatorRepository.MOST_COUNTED)
+                        find(visit, query, LossFilter.ANY, Overview.MOST_COUNTED)
                                 .causes(),
                         found.isCut());
     }

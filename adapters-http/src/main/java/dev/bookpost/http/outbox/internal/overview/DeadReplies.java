@@ -1,7 +1,7 @@
 package dev.bookpost.http.outbox.internal.overview;
 
 import dev.bookpost.application.outbox.internal.operations.Operations;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.health.CommonReplies;
 import dev.bookpost.http.outbox.internal.visit.Visit;
@@ -18,7 +18,7 @@ public record DeadReplies(List<TrackedMail> sample) {
     }
 
     /** Returns each reply with its number of emails, or only as an example if the sample lacks some of the group. */
-    public List<String> describe(OperatorRepository.DeadGroup group, Visit visit) {
+    public List<String> describe(Overview.DeadGroup group, Visit visit) {
         List<TrackedMail> emails = sample.stream()
                 .filter(email -> email.reason() == group.reason())
                 .toList();

@@ -3,7 +3,7 @@ package dev.bookpost.http.outbox.internal.overview;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailFlow;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.health.Headline;
@@ -78,7 +78,7 @@ record FlowPanel(Visit visit, Overviews.Figures figures, MailFlow flow) implemen
 
     @Override
     public String headline() {
-        OperatorRepository.Overview now = figures.now();
+        Overview now = figures.now();
         Instant since = now.stats().relay().since();
         Words words = visit.words();
         return stoppingProblem()

@@ -1,6 +1,6 @@
 package dev.bookpost.http.outbox.internal.overview;
 
-import dev.bookpost.domain.outbox.OperatorRepository.Minute;
+import dev.bookpost.domain.outbox.Overview.Minute;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

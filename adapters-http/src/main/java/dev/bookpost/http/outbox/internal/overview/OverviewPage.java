@@ -3,7 +3,7 @@ package dev.bookpost.http.outbox.internal.overview;
 import dev.bookpost.application.outbox.internal.console.OwnProcess;
 import dev.bookpost.domain.outbox.LogEntry;
 import dev.bookpost.domain.outbox.MailFlow;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.internal.providers.Provider;
 import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
@@ -86,7 +86,7 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, StatePanel pa
         Stats stats = figures.now().stats();
         return stats.pending() + stats.sending() + stats.published()
                         > figures.now().waiting()
-                && figures.now().waiting() < OperatorRepository.MOST_COUNTED;
+                && figures.now().waiting() < Overview.MOST_COUNTED;
     }
 
     /** Whether sending is paused, although the headline is about something worse. */
@@ -108,10 +108,10 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, StatePanel pa
 
     /** Returns when the queue will be empty, and whether sends are waiting for slow replies. */
     public List<String> notes() {
-        OperatorRepository.Overview now = figures.now();
+        Overview now = figures.now();
         List<String> notes = new ArrayList<>();
         if (panel.showsEstimate()) {
-            String key = now.waiting() < OperatorRepository.MOST_COUNTED ? "console.estimate" : "console.estimate.more";
+            String key = now.waiting() < Overview.MOST_COUNTED ? "console.estimate" : "console.estimate.more";
             now.delivery()
                     .timeToSend(now.waiting())
                     .ifPresent(time -> notes.add(visit.text(key, visit.words().duration((int) time.toSeconds()))));

@@ -7,7 +7,7 @@ import dev.bookpost.application.outbox.internal.operations.LossSummary;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailboxStatus;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.internal.health.Impact;
 import dev.bookpost.domain.outbox.internal.health.ResendDeadlines;
@@ -40,7 +40,7 @@ public final class Overviews {
      * @param queuedAfterRestore how many queued emails may have been sent since the backup; empty unless a restore has paused sending
      */
     public record Figures(
-            OperatorRepository.Overview now,
+            Overview now,
             DelayedEmails delayed,
             LossSummary losses,
             Map<LossQueries.DeadCause, ResendDeadlines> deadlinesOfDead,
@@ -83,7 +83,7 @@ public final class Overviews {
     private static Figures read(Visit visit) {
         Operations operations = visit.operations();
         OwnProcess process = visit.host().process();
-        OperatorRepository.Overview now =
+        Overview now =
                 operations.status().overview(visit.words().startOf(visit.words().today()));
         return new Figures(
                 now,

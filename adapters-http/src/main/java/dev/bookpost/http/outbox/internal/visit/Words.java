@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.health.LossCause;
@@ -129,7 +129,7 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
 
     /** Returns a count such as {@code 1,204}, or {@code 10,000+} if counting stopped there. */
     public String number(int count) {
-        int most = OperatorRepository.MOST_COUNTED - 1;
+        int most = Overview.MOST_COUNTED - 1;
         return text(count > most ? "number.more" : "number", Math.min(count, most));
     }
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
@@ -80,7 +80,7 @@ record EmailSearch(DSLContext db, EmailQuery query) {
     }
 
     private boolean isFew(EmailQuery matching) {
-        return new EmailSearch(db, matching).count(OperatorRepository.MOST_COUNTED) < OperatorRepository.MOST_COUNTED;
+        return new EmailSearch(db, matching).count(Overview.MOST_COUNTED) < Overview.MOST_COUNTED;
     }
 
     /** A short queue is sorted, because the whole history may be newer. A long one is found among the newest emails. */

@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
+import static dev.bookpost.domain.outbox.Overview.MOST_COUNTED;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
@@ -17,6 +18,7 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
 import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Stats;

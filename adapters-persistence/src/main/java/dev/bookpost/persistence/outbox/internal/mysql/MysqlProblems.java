@@ -11,7 +11,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.LoggedAction;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
@@ -56,7 +56,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
                 .from(Lane.index(db))
                 .where(Lane.DEAD.hasEmail(), EMAIL.NEXT_ATTEMPT_AT.gt(time))
                 .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .collect(StoreConventions.deathsNotSetAside());
     }
 
@@ -71,7 +71,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
     }
 
     private List<UUID> queuedButExpiredAfter(Instant time) {
-        return new MysqlWaits(db).findExpired(EMAIL.EXPIRES_AT.gt(time), OperatorRepository.MOST_COUNTED);
+        return new MysqlWaits(db).findExpired(EMAIL.EXPIRES_AT.gt(time), Overview.MOST_COUNTED);
     }
 
     @Override
@@ -86,7 +86,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
         return db.select(ACT.MAILS)
                 .from(ACT)
                 .where(ACT.ACTED_AT.gt(time), ACT.KIND.eq(kind.name()))
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .collect(Collectors.summingInt(Record1::value1));
     }
 
@@ -112,7 +112,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
                         .limit(MOST_SEARCHED)
                         .asTable("latest"))
                 .where(matches)
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .fetch(value);
     }
 
@@ -143,7 +143,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
 
     @Override
     public UndeliveredList undeliveredAfter(Instant time) {
-        return new MysqlLossRepository(db).openAfter(time, OperatorRepository.MOST_COUNTED);
+        return new MysqlLossRepository(db).openAfter(time, Overview.MOST_COUNTED);
     }
 
     @Override
@@ -159,7 +159,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
                 .from(latest)
                 .where(hasState(latest, MailState.DISCARDED))
                 .orderBy(at.desc())
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .fetch(at);
     }
 
@@ -229,7 +229,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
                 .where(EMAIL.WAIT_PARTY.isNotNull(), MysqlWaits.HAS_CURRENT_MARK)
                 .and(EMAIL.LANE.notIn(Lane.DEAD.name(), Lane.FINISHED.name()))
                 .orderBy(EMAIL.WAIT_PARTY.desc())
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .fetch(Records.mapping(FailureStart::new));
     }
 

@@ -6,7 +6,7 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.domain.outbox.WaitRepository.Wait;
 import dev.bookpost.domain.outbox.internal.health.DelayRule;
@@ -143,7 +143,7 @@ record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
                 .from(index())
                 .where(range, HAS_CURRENT_MARK, EMAIL.LANE.notIn(Lane.DEAD.name(), Lane.FINISHED.name()), also)
                 .orderBy(EMAIL.WAIT_PARTY.desc())
-                .limit(OperatorRepository.MOST_COUNTED)
+                .limit(Overview.MOST_COUNTED)
                 .fetch(Records.mapping(DelayRule.Marked::new));
     }
 
@@ -166,7 +166,7 @@ record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
                         .from(Lane.index(db))
                         .where(lane.hasEmail(), part)
                         .orderBy(EMAIL.NEXT_ATTEMPT_AT)
-                        .limit(OperatorRepository.MOST_COUNTED)
+                        .limit(Overview.MOST_COUNTED)
                         .fetch(Record1::value1))
                 .mapToInt(front -> Collections.frequency(front, true))
                 .sum();

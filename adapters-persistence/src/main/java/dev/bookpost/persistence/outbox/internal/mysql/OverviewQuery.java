@@ -9,10 +9,9 @@ import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.DeadGroup;
-import dev.bookpost.domain.outbox.OperatorRepository.Minute;
-import dev.bookpost.domain.outbox.OperatorRepository.Overview;
+import dev.bookpost.domain.outbox.Overview;
+import dev.bookpost.domain.outbox.Overview.DeadGroup;
+import dev.bookpost.domain.outbox.Overview.Minute;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.records.DispatcherRecord;
@@ -42,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record OverviewQuery(DSLContext db, Instant now) {
 
-    private static final int MOST = OperatorRepository.MOST_COUNTED;
+    private static final int MOST = Overview.MOST_COUNTED;
     private static final int REPLIES_PER_REASON = 100;
     private static final int RECENT_BOUNCES = 10;
     private static final Duration HOUR = Duration.ofHours(1);

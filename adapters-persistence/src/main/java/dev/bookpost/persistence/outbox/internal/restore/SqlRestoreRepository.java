@@ -1,7 +1,7 @@
 package dev.bookpost.persistence.outbox.internal.restore;
 
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.internal.restore.DetectedRestore;
 import dev.bookpost.domain.outbox.internal.restore.RestoreRepository;
 import dev.bookpost.domain.outbox.internal.restore.RestoreSigns;
@@ -132,7 +132,7 @@ public abstract class SqlRestoreRepository implements RestoreRepository {
                 .map(time -> new SetAside(
                         time,
                         db.fetchCount(
-                                selectDeadUpTo(time).and(queue.isSetAside()).limit(OperatorRepository.MOST_COUNTED))));
+                                selectDeadUpTo(time).and(queue.isSetAside()).limit(Overview.MOST_COUNTED))));
     }
 
     @Override

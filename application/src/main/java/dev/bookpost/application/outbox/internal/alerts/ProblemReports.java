@@ -1,8 +1,8 @@
 package dev.bookpost.application.outbox.internal.alerts;
 
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.internal.health.CommonReplies;
 import dev.bookpost.domain.outbox.internal.health.Losses;
@@ -122,7 +122,7 @@ final class ProblemReports {
         Instant reportedUpTo = alertLog.time(LOSSES_UP_TO);
         lastRoutineLoss = found.stream().map(MailboxLoss::at).reduce(lastRoutineLoss, ProblemReports::latest);
         unreportedMailboxLosses.removeIf(loss -> !loss.at().isAfter(reportedUpTo));
-        if (unreportedMailboxLosses.size() > OperatorRepository.MOST_COUNTED) {
+        if (unreportedMailboxLosses.size() > Overview.MOST_COUNTED) {
             unreportedMailboxLosses.clear(); // limits memory. Losses that go on are soon recognised again
         }
         if (unreportedMailboxLosses.addAll(found)

@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.internal.alerts;
 
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.internal.health.AlertText;
 import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.health.RepeatedLosses;
@@ -91,8 +91,8 @@ final class ReportText {
     static String number(int emails) {
         return String.format(
                 Locale.ENGLISH,
-                emails < OperatorRepository.MOST_COUNTED ? "%,d" : "over %,d",
-                Math.min(emails, OperatorRepository.MOST_COUNTED - 1));
+                emails < Overview.MOST_COUNTED ? "%,d" : "over %,d",
+                Math.min(emails, Overview.MOST_COUNTED - 1));
     }
 
     private static String describe(Losses.Dead group) {

@@ -3,8 +3,8 @@ package dev.bookpost.application.outbox.internal.operations;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorTransactions;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
@@ -61,15 +61,14 @@ public record EmailQueries(OperatorTransactions transactions, Operator operator)
         return transactions.manage(repository -> repository.count(query, limit));
     }
 
-    /** Counts up to {@link OperatorRepository#MOST_COUNTED} emails for each tab that an index serves. */
+    /** Counts up to {@link Overview#MOST_COUNTED} emails for each tab that an index serves. */
     public Map<Tab, Integer> countByTab(EmailQuery query) {
         return transactions.manage(repository -> {
             Map<Tab, Integer> counts = new EnumMap<>(Tab.class);
             for (Tab tab : EnumSet.range(Tab.ALL, Tab.DEAD)) {
                 // A search without results is the most expensive one, so it is not repeated for each tab.
                 boolean isEmpty = tab != Tab.ALL && counts.getOrDefault(Tab.ALL, 0) == 0;
-                counts.put(
-                        tab, isEmpty ? 0 : repository.count(query.in(tab.states()), OperatorRepository.MOST_COUNTED));
+                counts.put(tab, isEmpty ? 0 : repository.count(query.in(tab.states()), Overview.MOST_COUNTED));
             }
             return counts;
         });

@@ -4,6 +4,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorTransactions;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -74,8 +75,8 @@ public record LossQueries(OperatorTransactions transactions) {
     public Map<DeadCause, ResendDeadlines> deadlinesOfDead(Duration retention) {
         return transactions.manage(repository -> {
             Instant now = repository.now();
-            List<LossRepository.DeadEmail> dead = repository.losses().latestDead(OperatorRepository.MOST_COUNTED);
-            return dead.size() == OperatorRepository.MOST_COUNTED
+            List<LossRepository.DeadEmail> dead = repository.losses().latestDead(Overview.MOST_COUNTED);
+            return dead.size() == Overview.MOST_COUNTED
                     ? Map.of()
                     : dead.stream()
                             .collect(Collectors.toMap(

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.OperatorTransactions;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.ProviderStatuses;
 import dev.bookpost.domain.outbox.Stats;
@@ -29,7 +30,7 @@ public record OutboxStatus(OperatorTransactions transactions) {
     }
 
     /** Takes the time from which sent emails are counted. */
-    public OperatorRepository.Overview overview(Instant since) {
+    public Overview overview(Instant since) {
         return transactions.manage(repository -> repository.overview(since));
     }
 

@@ -2,7 +2,7 @@ package dev.bookpost.domain.outbox.internal.health;
 
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.DelayedEmails;
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +78,7 @@ public final class DelayRule {
         }
         int count = byCause.values().stream().mapToInt(List::size).sum() + (isSending ? 0 : othersDue.getAsInt());
         return new DelayedEmails(
-                Math.min(count, OperatorRepository.MOST_COUNTED),
+                Math.min(count, Overview.MOST_COUNTED),
                 byCause.entrySet().stream()
                         .sorted(Comparator.comparingInt(
                                 cause -> -cause.getValue().size()))

@@ -1,6 +1,6 @@
 package dev.bookpost.domain.outbox.internal.health;
 
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +58,7 @@ public final class RepeatedLosses {
             Instant start, ProblemRepository problems, Function<Instant, UndeliveredList> undeliveredAfter) {
         Instant now = problems.now();
         recent.removeIf(loss -> loss.at().isBefore(start));
-        if (recent.size() > OperatorRepository.MOST_COUNTED) {
+        if (recent.size() > Overview.MOST_COUNTED) {
             recent.clear(); // limits memory
         }
         Instant after = start.isAfter(readUpTo) ? start : readUpTo;

@@ -1,6 +1,6 @@
 package dev.bookpost.domain.outbox.internal.restore;
 
-import dev.bookpost.domain.outbox.OperatorRepository;
+import dev.bookpost.domain.outbox.Overview;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ public interface RestoreRepository {
     /**
      * The time of the latest restore, and how many emails are still set aside by any restore.
      *
-     * @param emails at most {@link OperatorRepository#MOST_COUNTED}
+     * @param emails at most {@link Overview#MOST_COUNTED}
      */
     record SetAside(Instant restoredAt, int emails) {
         public boolean hasEmails() {
@@ -47,7 +47,7 @@ public interface RestoreRepository {
     }
 
     /**
-     * Counts the emails that may have been sent since the backup and have stayed queued since the restore, up to {@link OperatorRepository#MOST_COUNTED}. The command
+     * Counts the emails that may have been sent since the backup and have stayed queued since the restore, up to {@link Overview#MOST_COUNTED}. The command
      * {@code restore} leaves them so, instead of setting them aside. It can read the whole queue.
      */
     default int countStillQueued() {
