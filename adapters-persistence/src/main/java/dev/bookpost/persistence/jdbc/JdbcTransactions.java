@@ -33,11 +33,6 @@ public final class JdbcTransactions {
     private final DataSource dataSource;
     private final List<String> settings = new ArrayList<>();
 
-    /** Uses the search path of the data source. */
-    public JdbcTransactions(DataSource dataSource) {
-        this(dataSource, null);
-    }
-
     /** Looks up tables and functions in the given schema, or on the data source's search path if it is null. */
     public JdbcTransactions(DataSource dataSource, @Nullable String schema) {
         this.dataSource = dataSource;

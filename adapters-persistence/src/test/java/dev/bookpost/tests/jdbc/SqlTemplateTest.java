@@ -36,7 +36,7 @@ class SqlTemplateTest {
             new SqlTemplate(SqlTemplate.SQL.query("insert into notes (text) values ({0})", TEXT));
 
     private final HikariDataSource pool = TestDatabase.pool(DATABASE.url(), 1);
-    private final JdbcTransactions transactions = new JdbcTransactions(pool);
+    private final JdbcTransactions transactions = new JdbcTransactions(pool, null);
 
     @BeforeEach
     void createNotes() {

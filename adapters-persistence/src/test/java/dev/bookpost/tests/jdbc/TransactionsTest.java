@@ -33,7 +33,7 @@ class TransactionsTest {
             """;
 
     private final HikariDataSource pool = TestDatabase.pool(DATABASE.url(), 1);
-    private final JdbcTransactions transactions = new JdbcTransactions(pool);
+    private final JdbcTransactions transactions = new JdbcTransactions(pool, null);
 
     @BeforeEach
     void createTable() {

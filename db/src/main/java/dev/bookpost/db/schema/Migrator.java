@@ -53,9 +53,6 @@ public final class Migrator {
         });
     }
 
-    /** Does nothing. Delete it together with its calls in {@code OutboxDatabase} and {@code DatabaseSettings}. */
-    public static void warnAboutOtherRoles(DataSource database, @Nullable String schema) {}
-
     /** Applies one part of the migrations to the given schema, which is created if it is missing. */
     public static void migrateInSchema(DataSource database, String schema, SchemaPart part) {
         if (isUpToDate(database, schema, part)) {

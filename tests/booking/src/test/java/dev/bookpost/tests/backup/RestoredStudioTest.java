@@ -189,7 +189,8 @@ class RestoredStudioTest {
         Sql database = format.load();
         try (HikariDataSource pool = Jdbc.pool(database.url(), 2)) {
             Migrations.migrate(pool);
-            if (format == ReleasedDatabase.FORMAT_11) { // It was restored once before it was dumped.
+            if (format.compareTo(ReleasedDatabase.FORMAT_11)
+                    >= 0) { // These were restored once before they were dumped.
                 database.execute("update outbox_control set restored_at = null");
             }
             RestoreCheck.of(new JooqOutboxStore(pool, null)).require();

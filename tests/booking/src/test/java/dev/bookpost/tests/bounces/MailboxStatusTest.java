@@ -27,7 +27,7 @@ class MailboxStatusTest {
     };
 
     private final JdbcTransactions transactions = new JdbcTransactions(
-            ((DataSourceConnectionProvider) Program.DB.configuration().connectionProvider()).dataSource());
+            ((DataSourceConnectionProvider) Program.DB.configuration().connectionProvider()).dataSource(), null);
     private final MailboxStatus reader = new JooqMailboxStatus(transactions);
 
     @AfterEach

@@ -49,7 +49,7 @@ class ConnectionsTest {
     void a_silent_connection_times_out_and_is_replaced() throws IOException {
         try (SilentProxy proxy = new SilentProxy(DATABASE.url());
                 HikariDataSource pool = Cli.pool(proxy.url() + "&socketTimeout=1", 1)) {
-            assertThatThrownBy(() -> new JdbcTransactions(pool).call(db -> {
+            assertThatThrownBy(() -> new JdbcTransactions(pool, null).call(db -> {
                         proxy.silence();
                         return db.fetch("select 1");
                     }))
@@ -77,7 +77,7 @@ class ConnectionsTest {
         try (SilentProxy proxy = new SilentProxy(DATABASE.url());
                 HikariDataSource pool = Cli.pool(proxy.url() + "&sslmode=disable", 1)) {
             for (int i = 0; i < 10; i++) { // The driver prepares a statement on its fifth use.
-                int before = new JdbcTransactions(pool).call(db -> {
+                int before = new JdbcTransactions(pool, null).call(db -> {
                     int requests = proxy.requests();
                     db.select(DSL.field("time_zone", String.class))
                             .from("resource")

@@ -124,7 +124,7 @@ class ErasureTest {
         UUID id = enqueue(address, "receipt");
         finish(id, "250 OK");
         BounceRepository bounces = new JooqBounceRepository(new JdbcTransactions(
-                ((DataSourceConnectionProvider) STUDIO.db.configuration().connectionProvider()).dataSource()));
+                ((DataSourceConnectionProvider) STUDIO.db.configuration().connectionProvider()).dataSource(), null));
         String waiting =
                 "select 1 from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
 

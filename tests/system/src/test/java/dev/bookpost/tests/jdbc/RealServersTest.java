@@ -81,7 +81,7 @@ class RealServersTest {
 
     private static boolean insert(DataSource pool, String id) {
         try {
-            return new JdbcTransactions(pool).call(db -> db.execute("insert into note values (?)", id)) == 1;
+            return new JdbcTransactions(pool, null).call(db -> db.execute("insert into note values (?)", id)) == 1;
         } catch (DataAccessException e) {
             return false;
         }
