@@ -1,5 +1,5 @@
-@import dev.bookpost.domain.text.Texts
-@import dev.bookpost.http.pages.AccountPages.Account
+@import dev.bookpost.domain.studio.text.Texts
+@import dev.bookpost.http.studio.pages.account.AccountPages.Account
 @param Account account
 !{var page = account.form().page();}
 !{var member = account.member();}

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.Form
 @param Form form
 <div class="panel wait line" role="alert">
   <p>${form.fault("again")}</p>

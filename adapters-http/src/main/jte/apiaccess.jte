@@ -1,4 +1,5 @@
-@import dev.bookpost.domain.token.internal.ApiToken
+@import dev.bookpost.domain.studio.token.ApiToken
+@import dev.bookpost.http.studio.pages.settings.ApiAccessPage
 @import java.util.UUID
 @param ApiAccessPage.View view
 !{var form = view.form();}

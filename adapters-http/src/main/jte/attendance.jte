@@ -1,4 +1,5 @@
-@import dev.bookpost.domain.booking.Attendance
+@import dev.bookpost.domain.studio.booking.Attendance
+@import dev.bookpost.http.studio.pages.booking.BookingPages
 @param BookingPages.Booked booked
 @param String target = null
 !{var page = booked.page();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.Page
+@import dev.bookpost.http.studio.pages.Page
 @import java.time.Instant
 @param Page page
 @param Instant start

@@ -1,5 +1,9 @@
-@import dev.bookpost.http.pages.ChoicePages.Choice
-@import dev.bookpost.domain.booking.Resource.Approval
+@import dev.bookpost.domain.studio.booking.Resource.Approval
+@import dev.bookpost.http.studio.pages.LinkPreview
+@import dev.bookpost.http.studio.pages.ResourceDays
+@import dev.bookpost.http.studio.pages.booking.ChoicePages.Choice
+@import dev.bookpost.http.studio.pages.booking.ConsentFields
+@import dev.bookpost.http.studio.pages.booking.CourseView
 @param Choice choice
 !{var page = choice.moving() == null ? choice.form().page() : choice.moving().page();}
 !{var form = choice.form();}

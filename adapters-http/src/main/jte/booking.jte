@@ -1,6 +1,8 @@
-@import dev.bookpost.application.notice.internal.CurrentDetails.Obstacle
-@import dev.bookpost.http.pages.BookingPages.Booked
-@import dev.bookpost.http.pages.Look
+@import dev.bookpost.application.studio.notice.CurrentDetails.Obstacle
+@import dev.bookpost.http.studio.pages.Destination
+@import dev.bookpost.http.studio.pages.Look
+@import dev.bookpost.http.studio.pages.Reach
+@import dev.bookpost.http.studio.pages.booking.BookingPages.Booked
 @import java.net.URLEncoder
 @import java.nio.charset.StandardCharsets
 @param Booked booked

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.BookingPages.MyBookings
+@import dev.bookpost.http.studio.pages.booking.BookingPages.MyBookings
 @param MyBookings my
 !{var page = my.page();}
 !{var base = page.base();}

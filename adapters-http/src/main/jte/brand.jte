@@ -1,8 +1,8 @@
-@import dev.bookpost.application.booking.Branding
-@import dev.bookpost.domain.booking.Colour
-@import dev.bookpost.domain.booking.MailWords
-@import dev.bookpost.domain.text.Texts
-@import dev.bookpost.http.pages.BrandPages.Editor
+@import dev.bookpost.application.studio.resource.Branding
+@import dev.bookpost.domain.studio.profile.Colour
+@import dev.bookpost.domain.studio.profile.MailWords
+@import dev.bookpost.domain.studio.text.Texts
+@import dev.bookpost.http.studio.pages.settings.BrandPages.Editor
 @param Editor editor
 !{var form = editor.form();}
 !{var page = form.page();}

@@ -1,5 +1,6 @@
-@import dev.bookpost.domain.booking.Slot
-@import dev.bookpost.http.pages.DayPages.Day
+@import dev.bookpost.domain.studio.time.Slot
+@import dev.bookpost.http.studio.pages.ResourceDays
+@import dev.bookpost.http.studio.pages.desk.DayPages.Day
 @import java.util.Comparator
 @import java.util.List
 @param Day day

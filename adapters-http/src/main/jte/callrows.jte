@@ -1,3 +1,5 @@
+@import dev.bookpost.http.studio.pages.Page
+@import dev.bookpost.http.studio.pages.Reach
 @param Page page
 @param java.util.List<Reach.Call> calls
 @param String back

@@ -1,4 +1,5 @@
-@import dev.bookpost.domain.booking.BookingRepository.Filter
+@import dev.bookpost.domain.studio.booking.BookingRepository.Filter
+@import dev.bookpost.http.studio.pages.Page
 @param Page page
 @param Filter filter
 @param String back

@@ -1,5 +1,7 @@
-@import dev.bookpost.http.pages.BookingPages.Booked
-@import dev.bookpost.http.pages.Look
+@import dev.bookpost.http.studio.pages.Look
+@import dev.bookpost.http.studio.pages.Reach
+@import dev.bookpost.http.studio.pages.booking.BookingPages.Booked
+@import dev.bookpost.http.studio.pages.booking.ConsentFields
 @param Booked booked
 !{var page = booked.page();}
 !{var booking = booked.booking();}

@@ -1,6 +1,7 @@
-@import dev.bookpost.domain.booking.Resource
-@import dev.bookpost.domain.booking.Slot
-@import dev.bookpost.http.pages.Page
+@import dev.bookpost.domain.studio.booking.Resource
+@import dev.bookpost.domain.studio.time.Slot
+@import dev.bookpost.http.studio.pages.Page
+@import dev.bookpost.http.studio.pages.booking.CourseView
 @import gg.jte.Content
 @param Page page
 @param Resource resource

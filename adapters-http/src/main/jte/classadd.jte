@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.desk.ClassList
 @import gg.jte.Content
 @param ClassList group
 !{var form = group.form();}

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.desk.ClassList
 @param ClassList group
 !{var form = group.form();}
 !{var page = form.page();}

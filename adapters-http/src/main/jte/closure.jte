@@ -1,5 +1,6 @@
-@import dev.bookpost.application.booking.Resources.Closed
-@import dev.bookpost.http.pages.SettingsPages.Settings
+@import dev.bookpost.application.studio.resource.Resources.Closed
+@import dev.bookpost.http.studio.pages.settings.SettingsPages
+@import dev.bookpost.http.studio.pages.settings.SettingsPages.Settings
 @param Settings settings
 @param Closed closed
 !{var page = settings.form().page();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.SettingsPages.Settings
+@import dev.bookpost.http.studio.pages.settings.SettingsPages.Settings
 @import gg.jte.Content
 @param Settings settings
 @param String text

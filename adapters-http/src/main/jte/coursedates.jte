@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.booking.CourseOffer
 @param CourseOffer offer
 !{var page = offer.page();}
 <ul class="course-dates small">

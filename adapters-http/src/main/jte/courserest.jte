@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.booking.CourseView
 @param CourseView course
 !{var page = course.page();}
 !{var offer = course.offerOfOthers().orElse(null);}

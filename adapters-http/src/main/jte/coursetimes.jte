@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.booking.CourseView
 @param CourseView course
 !{var others = course.otherTimes();}
 @if(!others.isEmpty())

@@ -1,5 +1,7 @@
-@import dev.bookpost.application.booking.Agenda.Kind
-@import dev.bookpost.http.pages.DayPages.Day
+@import dev.bookpost.application.studio.desk.Agenda.Kind
+@import dev.bookpost.http.studio.pages.ClassListLink
+@import dev.bookpost.http.studio.pages.Reach
+@import dev.bookpost.http.studio.pages.desk.DayPages.Day
 @param Day day
 !{var form = day.form();}
 !{var page = form.page();}

@@ -1,4 +1,5 @@
-@import dev.bookpost.application.demo.internal.Step
+@import dev.bookpost.application.studio.demo.Step
+@import dev.bookpost.http.studio.pages.demo.DemoBar
 @param DemoBar bar
 !{var page = bar.page();}
 !{var base = page.base();}

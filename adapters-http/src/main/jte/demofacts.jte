@@ -1,4 +1,5 @@
-@import dev.bookpost.application.demo.internal.Progress
+@import dev.bookpost.application.studio.demo.Progress
+@import dev.bookpost.http.studio.pages.Page
 @param Page page
 @param Progress progress
 @if(progress != null && progress.email() != null)

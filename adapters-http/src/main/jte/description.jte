@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.TextPart
 @param String text
 @param String css = ""
 <%-- This stays on one line, because the paragraph shows its line breaks. --%>

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.booking.EndTimePage
 @param EndTimePage.View view
 !{var page = view.page();}
 !{var form = view.form();}

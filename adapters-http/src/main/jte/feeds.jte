@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.account.FeedPages
 @param FeedPages.View view
 !{var page = view.form().page();}
 @template.screen(form = view.form(), title = page.text("feeds"), content = @`

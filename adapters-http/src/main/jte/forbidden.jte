@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.Pages
 @param Pages.Forbidden forbidden
 !{var page = forbidden.page();}
 @template.layout(page = page, title = forbidden.text(), content = @`

@@ -1,3 +1,5 @@
+@import dev.bookpost.http.studio.pages.Pages
+@import dev.bookpost.http.studio.pages.desk.ClassList
 @param ClassList group
 !{var page = group.form().page();}
 !{var resource = group.resource();}

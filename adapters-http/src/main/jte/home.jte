@@ -1,6 +1,9 @@
-@import dev.bookpost.application.booking.internal.NextTime
-@import dev.bookpost.http.pages.Look
-@import dev.bookpost.http.pages.ResourcePages.Home
+@import dev.bookpost.application.studio.availability.NextTime
+@import dev.bookpost.http.studio.pages.Destination
+@import dev.bookpost.http.studio.pages.LinkPreview
+@import dev.bookpost.http.studio.pages.Look
+@import dev.bookpost.http.studio.pages.ResourceDays
+@import dev.bookpost.http.studio.pages.booking.ResourcePages.Home
 @param Home home
 !{var page = home.page();}
 !{var base = page.base();}

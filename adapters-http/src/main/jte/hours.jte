@@ -1,4 +1,5 @@
-@import dev.bookpost.domain.booking.OpeningHours
+@import dev.bookpost.domain.studio.hours.OpeningHours
+@import dev.bookpost.http.studio.pages.Form
 @param Form form
 !{var page = form.page();}
 <p class="hint" id="hours-hint">${page.text("settings.hours.hint")}</p>

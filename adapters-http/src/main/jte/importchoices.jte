@@ -1,5 +1,6 @@
-@import dev.bookpost.application.directory.internal.ImportChoices
-@import dev.bookpost.http.csv.internal.ColumnMeaning
+@import dev.bookpost.application.studio.importing.ImportChoices
+@import dev.bookpost.http.studio.csv.ColumnMeaning
+@import dev.bookpost.http.studio.pages.directory.ImportPreview
 @param ImportPreview view
 !{var page = view.form().page();}
 !{var input = view.input();}

@@ -1,4 +1,5 @@
-@import dev.bookpost.application.directory.internal.ImportPlan
+@import dev.bookpost.application.studio.importing.ImportPlan
+@import dev.bookpost.http.studio.pages.directory.ImportPreview
 @param ImportPreview view
 !{var page = view.form().page();}
 !{var plan = view.plan();}

@@ -1,5 +1,5 @@
-@import dev.bookpost.http.pages.InboxPages.Fault
-@import dev.bookpost.http.pages.InboxPages.Mails
+@import dev.bookpost.http.studio.pages.demo.InboxPages.Fault
+@import dev.bookpost.http.studio.pages.demo.InboxPages.Mails
 @param Mails inbox
 !{var page = inbox.page();}
 !{var base = page.base();}

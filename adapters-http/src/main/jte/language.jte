@@ -1,4 +1,5 @@
-@import dev.bookpost.domain.text.Texts
+@import dev.bookpost.domain.studio.text.Texts
+@import dev.bookpost.http.studio.pages.Form
 @param Form form
 @param java.util.Locale value
 <div class="field">

@@ -1,4 +1,6 @@
-@import dev.bookpost.http.pages.Page
+@import dev.bookpost.http.studio.pages.LinkPreview
+@import dev.bookpost.http.studio.pages.Page
+@import dev.bookpost.http.studio.pages.demo.DemoBar
 @import gg.jte.Content
 @param Page page
 @param String title

@@ -1,4 +1,9 @@
-@import dev.bookpost.domain.booking.Resource
+@import dev.bookpost.domain.studio.booking.Resource
+@import dev.bookpost.http.studio.pages.ClassListLink
+@import dev.bookpost.http.studio.pages.Page
+@import dev.bookpost.http.studio.pages.Reach
+@import dev.bookpost.http.studio.pages.settings.ClassMoveForm
+@import dev.bookpost.http.studio.pages.settings.SettingsPages
 @import gg.jte.Content
 @param Page page
 @param Resource resource

@@ -1,6 +1,9 @@
-@import dev.bookpost.application.outbox.internal.operations.EmailStatus
+@import dev.bookpost.application.outbox.operations.EmailStatus
 @import dev.bookpost.domain.outbox.MailState
-@import dev.bookpost.http.pages.ServiceConsole
+@import dev.bookpost.http.studio.pages.Look
+@import dev.bookpost.http.studio.pages.PassRow
+@import dev.bookpost.http.studio.pages.console.ServiceConsole
+@import dev.bookpost.http.studio.pages.directory.MemberPage
 @param MemberPage.View view
 !{var form = view.form();}
 !{var page = form.page();}

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.directory.MemberListPage
 @param MemberListPage.View view
 !{var form = view.form();}
 !{var page = form.page();}

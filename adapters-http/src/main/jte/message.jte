@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.Pages.Message
+@import dev.bookpost.http.studio.pages.Pages.Message
 @param Message message
 !{var page = message.page();}
 @template.layout(page = page, title = message.text(), content = @`

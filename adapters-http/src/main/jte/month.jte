@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.desk.MonthPage
 @param MonthPage.View view
 !{var page = view.page();}
 !{var times = page.times(page.studio().zone());}

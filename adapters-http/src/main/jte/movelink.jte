@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.booking.BookingPages
 @param BookingPages.Booked booked
 @param String css = null
 @param String label = null

@@ -1,3 +1,5 @@
+@import dev.bookpost.http.studio.pages.booking.BookingPages
+@import dev.bookpost.http.studio.pages.booking.ConsentFields
 @import java.util.List
 @param BookingPages.Booked moving
 @param boolean late

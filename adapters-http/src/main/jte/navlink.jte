@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.Page
 @param Page page
 @param String path
 @param String label

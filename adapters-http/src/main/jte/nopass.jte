@@ -1,5 +1,6 @@
+@import dev.bookpost.http.studio.pages.Form
 @param Form form
-@param dev.bookpost.domain.member.Member member
+@param dev.bookpost.domain.studio.member.Member member
 !{var page = form.page();}
 <div class="panel wait stack" role="alert">
   <p>${page.text("pass.missing", member.name())}</p>

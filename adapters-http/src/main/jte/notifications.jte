@@ -1,4 +1,5 @@
-@import dev.bookpost.domain.notice.NotificationTopic
+@import dev.bookpost.domain.studio.notice.NotificationTopic
+@import dev.bookpost.http.studio.pages.settings.NotificationsPage
 @param NotificationsPage.View view
 !{var page = view.form().page();}
 @template.screen(form = view.form(), title = page.text("notifications"), content = @`

@@ -1,3 +1,5 @@
+@import dev.bookpost.http.studio.pages.Page
+@import dev.bookpost.http.studio.pages.Pages
 @param Page page
 @param String css = ""
 !{var language = page.text("other.language.code");}

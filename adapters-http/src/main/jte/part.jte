@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.AccountPages.Account
+@import dev.bookpost.http.studio.pages.account.AccountPages.Account
 @import gg.jte.Content
 @param Account account
 @param String name

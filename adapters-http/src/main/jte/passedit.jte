@@ -1,6 +1,8 @@
+@import dev.bookpost.http.studio.pages.Form
+@import dev.bookpost.http.studio.pages.PassRow
 @param Form form
 @param PassRow pass
-@param java.util.List<dev.bookpost.domain.booking.Resource> resources
+@param java.util.List<dev.bookpost.domain.studio.booking.Resource> resources
 @param boolean open
 !{var page = form.page();}
 <details open="${open}">

@@ -1,3 +1,5 @@
+@import dev.bookpost.http.studio.pages.Page
+@import dev.bookpost.http.studio.pages.PassRow
 @import gg.jte.Content
 @import java.util.function.Function
 @param Page page

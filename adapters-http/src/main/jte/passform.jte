@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.directory.MemberPage
 @param MemberPage.View view
 !{var form = view.newPassForm();}
 !{var page = form.page();}

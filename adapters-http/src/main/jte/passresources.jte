@@ -1,4 +1,6 @@
-@import dev.bookpost.domain.booking.Resource
+@import dev.bookpost.domain.studio.booking.Resource
+@import dev.bookpost.http.studio.pages.Form
+@import dev.bookpost.http.studio.pages.ResourceDays
 @import java.util.List
 @param Form form
 @param List<Resource> resources

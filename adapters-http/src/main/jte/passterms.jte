@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.Form
 @param Form form
 @param String visits
 @param String suffix = ""

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.PhoneLink
 @param String number
 @param String id = null
 !{var link = PhoneLink.of(number);}

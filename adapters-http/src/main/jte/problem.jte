@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.Form
+@import dev.bookpost.http.studio.pages.Form
 @param Form form
 !{var problem = form.problem() == null ? form.fault("key") : form.problem();}
 @if(problem != null)

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.MailLinkPages.Question
+@import dev.bookpost.http.studio.pages.account.MailLinkPages.Question
 @param Question question
 !{var page = question.form().page();}
 !{var proof = question.proof();}

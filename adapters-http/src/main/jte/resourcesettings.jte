@@ -1,6 +1,7 @@
-@import dev.bookpost.application.booking.ResourceForm
-@import dev.bookpost.domain.text.Texts
-@import dev.bookpost.http.pages.SettingsPages.Settings
+@import dev.bookpost.application.studio.resource.ResourceForm
+@import dev.bookpost.domain.studio.text.Texts
+@import dev.bookpost.http.studio.pages.ResourceDays
+@import dev.bookpost.http.studio.pages.settings.SettingsPages.Settings
 @import java.util.List
 @param Settings settings
 !{var form = settings.form();}

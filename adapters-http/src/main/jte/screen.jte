@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.Form
 @import gg.jte.Content
 @param Form form
 @param String title

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.booking.SeriesPage
 @param SeriesPage.View view
 !{var form = view.form();}
 !{var page = form.page();}

@@ -1,4 +1,5 @@
-@import dev.bookpost.http.pages.SettingsPages.Settings
+@import dev.bookpost.http.studio.pages.settings.SaveWarnings
+@import dev.bookpost.http.studio.pages.settings.SettingsPages.Settings
 @import gg.jte.Content
 @param Settings settings
 @param int version

@@ -1,4 +1,5 @@
-@import dev.bookpost.http.pages.SetupPages.Step
+@import dev.bookpost.http.studio.pages.settings.SetupPages
+@import dev.bookpost.http.studio.pages.settings.SetupPages.Step
 @param SetupPages.View view
 !{var form = view.form();}
 !{var page = form.page();}

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.settings.SetupPages
 @param SetupPages.Finished view
 !{var page = view.page();}
 @template.layout(page = page, title = page.text("setup.done"), content = @`

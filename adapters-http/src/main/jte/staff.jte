@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.directory.StaffPage
 @param StaffPage.View view
 !{var form = view.form();}
 !{var page = form.page();}

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.Page
 @param Page page
 <nav aria-label="${page.text("nav")}">
   @template.navlink(page = page, path = "/studio/day", label = page.text("nav.day"))

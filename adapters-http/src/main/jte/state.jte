@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.BookingPages.Booked
+@import dev.bookpost.http.studio.pages.booking.BookingPages.Booked
 @param Booked booked
 @param String css = ""
 <span class="state ${css} ${booked.look().tone}">@template.icon(name = booked.look().icon)${booked.stateText()}</span>

@@ -1,5 +1,7 @@
-@import dev.bookpost.application.booking.StudioForm
-@import dev.bookpost.http.pages.SettingsPages.Settings
+@import dev.bookpost.application.studio.resource.StudioForm
+@import dev.bookpost.http.studio.pages.EmbeddedTimetable
+@import dev.bookpost.http.studio.pages.ResourceDays
+@import dev.bookpost.http.studio.pages.settings.SettingsPages.Settings
 @param Settings settings
 !{var form = settings.form();}
 !{var page = form.page();}

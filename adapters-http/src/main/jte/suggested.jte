@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.Form
 @param Form form
 @param String id
 @param java.util.List<String> options

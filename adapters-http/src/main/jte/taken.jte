@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.ChoicePages.Choice
+@import dev.bookpost.http.studio.pages.booking.ChoicePages.Choice
 @param Choice choice
 !{var page = choice.moving() == null ? choice.form().page() : choice.moving().page();}
 !{var resource = choice.resource();}

@@ -1,3 +1,5 @@
+@import dev.bookpost.http.studio.pages.LinkPreview
+@import dev.bookpost.http.studio.pages.desk.TimetablePages
 @param TimetablePages.View view
 !{var page = view.page();}
 !{var times = page.times(page.studio().zone());}

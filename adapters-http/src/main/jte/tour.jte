@@ -1,4 +1,5 @@
-@import dev.bookpost.application.demo.internal.Step
+@import dev.bookpost.application.studio.demo.Step
+@import dev.bookpost.http.studio.pages.demo.TourPage
 @param TourPage tour
 !{var page = tour.page();}
 !{var done = tour.done().size();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.Form
+@import dev.bookpost.http.studio.pages.Form
 @param Form form
 @param String id
 @param String name = null

@@ -1,3 +1,5 @@
+@import dev.bookpost.http.studio.pages.Page
+@import dev.bookpost.http.studio.pages.Unconfirmed
 @param Page page
 !{var visitor = Unconfirmed.visitorOf(page);}
 @if(visitor.isPresent())

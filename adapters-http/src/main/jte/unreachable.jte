@@ -1,5 +1,6 @@
-@import dev.bookpost.domain.booking.BookingRepository.Filter
-@import dev.bookpost.domain.booking.Slot
+@import dev.bookpost.domain.studio.booking.BookingRepository.Filter
+@import dev.bookpost.domain.studio.time.Slot
+@import dev.bookpost.http.studio.pages.Page
 @import java.util.function.Predicate
 @param Page page
 @param Filter filter

@@ -1,5 +1,6 @@
+@import dev.bookpost.http.studio.pages.Page
 @param Page page
-@param java.util.List<dev.bookpost.domain.member.Member> members
+@param java.util.List<dev.bookpost.domain.studio.member.Member> members
 @param String outcome = "unreachable.listed"
 @if(!members.isEmpty())
   <div class="stack tight unreachable">

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.Form
 @param Form form
 !{var page = form.page();}
 @template.screen(form = form, title = page.text("import"), content = @`

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.Page
 @param Page page
 <%-- On a phone, members find these two links in the footer and under Account. --%>
 !{var onPhone = page.member().isPresent() && !page.consoleOnly() ? "opt" : null;}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.BookingPages.Booked
+@import dev.bookpost.http.studio.pages.booking.BookingPages.Booked
 @import gg.jte.Content
 @param Booked booked
 @param Content last

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.booking.BookingPages
 @param String title
 @param java.util.List<BookingPages.Booked> visits
 @if(!visits.isEmpty())

@@ -1,4 +1,5 @@
-@import dev.bookpost.application.waitlist.Waitlists.WaitingMember
+@import dev.bookpost.application.studio.waitlist.Waitlists.WaitingMember
+@import dev.bookpost.http.studio.pages.Page
 @param Page page
 @param java.util.List<WaitingMember> waiting
 @param boolean byName = false

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.Form
+@import dev.bookpost.http.studio.pages.Form
 @import java.util.List
 @param Form form
 @param boolean expectsMember

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.pages.Page
+@import dev.bookpost.http.studio.pages.Page
 @param Page page
 @param String value
 @param String hint

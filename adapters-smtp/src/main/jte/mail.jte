@@ -1,4 +1,4 @@
-@import dev.bookpost.smtp.MailText
+@import dev.bookpost.smtp.studio.MailText
 @param MailText mail
 !{var look = mail.look();}
 !{var colour = mail.studio().colour().code();}

@@ -1,6 +1,6 @@
 @import dev.bookpost.domain.outbox.Attempt
-@import dev.bookpost.http.outbox.internal.email.EmailPage
-@import dev.bookpost.http.outbox.internal.visit.Words
+@import dev.bookpost.http.outbox.console.email.EmailPage
+@import dev.bookpost.http.outbox.console.visit.Words
 @import java.util.List
 @param Words words
 @param List<Attempt> attempts

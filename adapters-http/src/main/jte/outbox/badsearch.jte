@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.list.SearchForm
+@import dev.bookpost.http.outbox.console.list.SearchForm
 @param SearchForm form
 <div class="stack loose">
   @template.outbox.nav(visit = form.visit(), current = "/mails")

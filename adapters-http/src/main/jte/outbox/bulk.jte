@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.bulk.BulkPage
+@import dev.bookpost.http.outbox.console.bulk.BulkPage
 @param BulkPage check
 !{var visit = check.form().visit();}
 !{var words = visit.words();}

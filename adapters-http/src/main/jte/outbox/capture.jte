@@ -1,5 +1,5 @@
-@import dev.bookpost.http.outbox.internal.inbox.CapturePage
-@import dev.bookpost.http.outbox.internal.inbox.InboxPage
+@import dev.bookpost.http.outbox.console.inbox.CapturePage
+@import dev.bookpost.http.outbox.console.inbox.InboxPage
 @param CapturePage shown
 !{var visit = shown.visit();}
 !{var words = visit.words();}

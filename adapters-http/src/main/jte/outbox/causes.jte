@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.overview.LossTasks
+@import dev.bookpost.http.outbox.console.overview.LossTasks
 @import java.util.List
 @param LossTasks tasks
 @param List<LossTasks.Task> rows

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.suppressions.SuppressionsPage
+@import dev.bookpost.http.outbox.console.suppressions.SuppressionsPage
 @param SuppressionsPage.Question question
 !{var visit = question.visit();}
 !{var address = question.address();}

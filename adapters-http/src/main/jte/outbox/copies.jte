@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.email.EmailPage
+@import dev.bookpost.http.outbox.console.email.EmailPage
 @param EmailPage shown
 !{var visit = shown.visit();}
 !{var words = visit.words();}

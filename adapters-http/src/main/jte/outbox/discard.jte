@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.email.DiscardQuestion
+@import dev.bookpost.http.outbox.console.email.DiscardQuestion
 @param DiscardQuestion question
 !{var visit = question.visit();}
 <div class="stack loose">

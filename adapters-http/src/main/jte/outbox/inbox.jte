@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.inbox.InboxPage
+@import dev.bookpost.http.outbox.console.inbox.InboxPage
 @param InboxPage inbox
 !{var visit = inbox.visit();}
 !{var words = visit.words();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.visit.Visit
+@import dev.bookpost.http.outbox.console.visit.Visit
 @param Visit visit
 @param String name
 @param String type = "text"

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.standalone.StandaloneConsole.Layout
+@import dev.bookpost.http.outbox.console.standalone.StandaloneConsole.Layout
 @param Layout page
 !{var words = page.words();}
 <!doctype html>

@@ -1,6 +1,6 @@
-@import dev.bookpost.application.outbox.internal.operations.Tab
-@import dev.bookpost.http.outbox.internal.list.EmailExport
-@import dev.bookpost.http.outbox.internal.list.ListPage
+@import dev.bookpost.application.outbox.operations.Tab
+@import dev.bookpost.http.outbox.console.list.EmailExport
+@import dev.bookpost.http.outbox.console.list.ListPage
 
 @param ListPage list
 !{var visit = list.visit();}

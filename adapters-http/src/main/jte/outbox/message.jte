@@ -1,5 +1,5 @@
-@import dev.bookpost.http.outbox.internal.inbox.MessageFacts
-@import dev.bookpost.http.outbox.internal.visit.Words
+@import dev.bookpost.http.outbox.console.inbox.MessageFacts
+@import dev.bookpost.http.outbox.console.visit.Words
 @param Words words
 @param MessageFacts facts
 @param String downloads

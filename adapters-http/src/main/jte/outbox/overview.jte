@@ -1,6 +1,6 @@
-@import dev.bookpost.http.outbox.internal.overview.OverviewPage
-
+@import dev.bookpost.http.outbox.console.overview.OverviewPage
 @import java.util.List
+
 @param OverviewPage overview
 !{var visit = overview.visit();}
 !{var words = visit.words();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.bulk.ProgressPage
+@import dev.bookpost.http.outbox.console.bulk.ProgressPage
 @param ProgressPage page
 !{var visit = page.form().visit();}
 <form class="panel stack" method="post" action="${visit.link("/mails")}" data-continue>@template.outbox.hidden(visit = visit)

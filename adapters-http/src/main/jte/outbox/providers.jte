@@ -1,6 +1,6 @@
 @import dev.bookpost.domain.outbox.ProviderStatus
 @import dev.bookpost.domain.outbox.RelayState
-@import dev.bookpost.http.outbox.internal.visit.Words
+@import dev.bookpost.http.outbox.console.visit.Words
 @import java.util.List
 @param Words words
 @param List<ProviderStatus> providers

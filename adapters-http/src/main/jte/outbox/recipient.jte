@@ -1,5 +1,5 @@
 @import dev.bookpost.domain.outbox.TrackedMail
-@import dev.bookpost.http.outbox.internal.visit.Visit
+@import dev.bookpost.http.outbox.console.visit.Visit
 @param Visit visit
 @param TrackedMail mail
 @param String name

@@ -1,6 +1,6 @@
-@import dev.bookpost.http.outbox.internal.bulk.BulkForm
-@import dev.bookpost.http.outbox.internal.bulk.SelectionSummary
-@import dev.bookpost.http.outbox.internal.visit.Visit
+@import dev.bookpost.http.outbox.console.bulk.BulkForm
+@import dev.bookpost.http.outbox.console.bulk.SelectionSummary
+@import dev.bookpost.http.outbox.console.visit.Visit
 @param Visit visit
 @param SelectionSummary summary
 @param String leftOutKey

@@ -1,5 +1,5 @@
-@import dev.bookpost.application.outbox.internal.operations.Tab
-@import dev.bookpost.http.outbox.internal.list.SearchForm
+@import dev.bookpost.application.outbox.operations.Tab
+@import dev.bookpost.http.outbox.console.list.SearchForm
 @param SearchForm form
 !{var visit = form.visit();}
 !{var words = visit.words();}

@@ -1,6 +1,6 @@
-@import dev.bookpost.application.outbox.internal.operations.EmailStatus
-@import dev.bookpost.http.outbox.internal.visit.Outcome
-@import dev.bookpost.http.outbox.internal.visit.Words
+@import dev.bookpost.application.outbox.operations.EmailStatus
+@import dev.bookpost.http.outbox.console.visit.Outcome
+@import dev.bookpost.http.outbox.console.visit.Words
 @param Words words
 @param EmailStatus email
 !{var outcome = Outcome.of(email, words);}

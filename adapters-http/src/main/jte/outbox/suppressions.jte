@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.suppressions.SuppressionsPage
+@import dev.bookpost.http.outbox.console.suppressions.SuppressionsPage
 @param SuppressionsPage list
 !{var visit = list.visit();}
 !{var words = visit.words();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.diagnostics.TestPage
+@import dev.bookpost.http.outbox.console.diagnostics.TestPage
 @param TestPage test
 !{var visit = test.visit();}
 !{var words = visit.words();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.diagnostics.TestAlertPage
+@import dev.bookpost.http.outbox.console.diagnostics.TestAlertPage
 @param TestAlertPage test
 !{var visit = test.visit();}
 !{var works = test.result().isDelivered();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.outbox.internal.suppressions.UnblockPage
+@import dev.bookpost.http.outbox.console.suppressions.UnblockPage
 @param UnblockPage check
 !{var visit = check.visit();}
 !{var words = visit.words();}

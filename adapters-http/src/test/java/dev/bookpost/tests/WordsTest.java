@@ -3,15 +3,15 @@ package dev.bookpost.tests;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.outbox.LoggedAction;
-import dev.bookpost.domain.outbox.MailFlow;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.RelayCheck;
-import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
-import dev.bookpost.domain.text.Texts;
-import dev.bookpost.http.pages.InboxPages.Fault;
+import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.health.MailFlow;
+import dev.bookpost.domain.outbox.providers.RelayCheck;
+import dev.bookpost.domain.outbox.resend.ResendRefusal;
+import dev.bookpost.domain.outbox.store.OperatorRepository;
+import dev.bookpost.domain.studio.refusal.Refusal;
+import dev.bookpost.domain.studio.text.Texts;
+import dev.bookpost.http.studio.pages.demo.InboxPages.Fault;
 import dev.bookpost.tests.install.Shell;
 import java.io.File;
 import java.io.IOException;
@@ -44,7 +44,7 @@ class WordsTest {
                     .collect(toSet());
         }
         assertThat(keys).hasSizeGreaterThan(100);
-        ResourceBundle standalone = ResourceBundle.getBundle("dev.bookpost.http.outbox.internal.standalone");
+        ResourceBundle standalone = ResourceBundle.getBundle("dev.bookpost.http.outbox.console.standalone");
         assertThat(keys.stream().filter(key -> !new Texts(Locale.ENGLISH).has(key) && !standalone.containsKey(key)))
                 .isEmpty();
     }

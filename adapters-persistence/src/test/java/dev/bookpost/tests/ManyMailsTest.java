@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.domain.Page;
-import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
-import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.persistence.outbox.JooqOperatorRepository;
+import dev.bookpost.domain.outbox.health.Overview;
+import dev.bookpost.domain.outbox.search.EmailQuery;
+import dev.bookpost.domain.outbox.store.OperatorRepository;
+import dev.bookpost.domain.outbox.store.OperatorRepository.DeadFilter;
+import dev.bookpost.persistence.outbox.postgres.JooqOperatorRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -2,7 +2,7 @@ package dev.bookpost.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.application.outbox.runtime.Running;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

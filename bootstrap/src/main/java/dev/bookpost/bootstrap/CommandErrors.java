@@ -3,9 +3,9 @@ package dev.bookpost.bootstrap;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.bootstrap.settings.Secrets;
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.outbox.internal.runtime.Causes;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.outbox.runtime.Causes;
+import dev.bookpost.domain.studio.refusal.Refusal;
+import dev.bookpost.domain.studio.text.Texts;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.sql.SQLException;

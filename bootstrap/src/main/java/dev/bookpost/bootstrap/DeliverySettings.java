@@ -2,16 +2,16 @@ package dev.bookpost.bootstrap;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.runtime.OutboxOptions;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.internal.providers.Loopback;
-import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
-import dev.bookpost.smtp.outbox.DkimKey;
+import dev.bookpost.domain.outbox.providers.Loopback;
+import dev.bookpost.domain.outbox.rules.RecipientLimit;
 import dev.bookpost.smtp.outbox.OAuthTokens;
-import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpOptions;
-import dev.bookpost.smtp.outbox.TrustedCertificates;
+import dev.bookpost.smtp.outbox.client.Relay;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
+import dev.bookpost.smtp.outbox.client.TrustedCertificates;
+import dev.bookpost.smtp.outbox.mime.DkimKey;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

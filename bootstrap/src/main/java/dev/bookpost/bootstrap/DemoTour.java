@@ -1,12 +1,12 @@
 package dev.bookpost.bootstrap;
 
-import dev.bookpost.application.demo.internal.SampleAccounts;
-import dev.bookpost.application.demo.internal.SampleClasses;
-import dev.bookpost.application.demo.internal.Step;
-import dev.bookpost.application.demo.internal.TestMailServer;
-import dev.bookpost.application.demo.internal.Tour;
-import dev.bookpost.application.internal.UseCases;
-import dev.bookpost.http.pages.InboxPages.Fault;
+import dev.bookpost.application.studio.UseCases;
+import dev.bookpost.application.studio.demo.SampleAccounts;
+import dev.bookpost.application.studio.demo.SampleClasses;
+import dev.bookpost.application.studio.demo.Step;
+import dev.bookpost.application.studio.demo.TestMailServer;
+import dev.bookpost.application.studio.demo.Tour;
+import dev.bookpost.http.studio.pages.demo.InboxPages.Fault;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;

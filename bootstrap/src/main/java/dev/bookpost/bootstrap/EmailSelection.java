@@ -1,10 +1,10 @@
 package dev.bookpost.bootstrap;
 
-import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.OperatorRepository;
-import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
-import dev.bookpost.domain.outbox.OperatorRepository.DeadMail;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.search.EmailQuery;
+import dev.bookpost.domain.outbox.store.OperatorRepository;
+import dev.bookpost.domain.outbox.store.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.outbox.store.OperatorRepository.DeadMail;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dev.bookpost.bootstrap;
 
-import dev.bookpost.domain.events.internal.WebhookEndpoint;
-import dev.bookpost.http.events.internal.SignedWebhook;
+import dev.bookpost.domain.studio.events.WebhookEndpoint;
+import dev.bookpost.http.studio.events.SignedWebhook;
 import java.net.URI;
 import java.time.Clock;
 import java.util.ArrayList;

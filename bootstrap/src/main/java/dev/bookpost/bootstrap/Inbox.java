@@ -1,9 +1,9 @@
 package dev.bookpost.bootstrap;
 
-import dev.bookpost.application.demo.internal.TestMailServer;
-import dev.bookpost.http.pages.InboxPages;
-import dev.bookpost.http.pages.InboxPages.Fault;
-import dev.bookpost.http.pages.InboxPages.ShownMail;
+import dev.bookpost.application.studio.demo.TestMailServer;
+import dev.bookpost.http.studio.pages.demo.InboxPages;
+import dev.bookpost.http.studio.pages.demo.InboxPages.Fault;
+import dev.bookpost.http.studio.pages.demo.InboxPages.ShownMail;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package dev.bookpost.bootstrap;
 
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.Transaction;
-import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.studio.Transaction;
+import dev.bookpost.domain.studio.Transactions;
+import dev.bookpost.domain.studio.refusal.Refusal;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.bootstrap.settings.Durations;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.smtp.outbox.internal.mime.FastStreams;
+import dev.bookpost.smtp.outbox.mime.FastStreams;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;

@@ -1,9 +1,9 @@
 package dev.bookpost.bootstrap;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.member.Staff;
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.application.studio.member.Staff;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.studio.member.Role;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;

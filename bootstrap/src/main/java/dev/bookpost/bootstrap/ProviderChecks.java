@@ -1,11 +1,11 @@
 package dev.bookpost.bootstrap;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.smtp.outbox.SmtpRelayCheck;
-import dev.bookpost.wiring.outbox.internal.ProviderChoice;
-import dev.bookpost.wiring.outbox.internal.TestEmails;
+import dev.bookpost.domain.outbox.providers.RelayCheck;
+import dev.bookpost.smtp.outbox.client.SmtpRelayCheck;
+import dev.bookpost.wiring.outbox.ProviderChoice;
+import dev.bookpost.wiring.outbox.TestEmails;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 

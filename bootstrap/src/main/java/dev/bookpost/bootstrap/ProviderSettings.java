@@ -1,10 +1,10 @@
 package dev.bookpost.bootstrap;
 
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.internal.providers.Loopback;
-import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
-import dev.bookpost.domain.outbox.internal.rules.AllowedRecipients;
-import dev.bookpost.wiring.outbox.internal.ProviderChoice;
+import dev.bookpost.domain.outbox.providers.Loopback;
+import dev.bookpost.domain.outbox.providers.ProviderUrl;
+import dev.bookpost.domain.outbox.rules.AllowedRecipients;
+import dev.bookpost.wiring.outbox.ProviderChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

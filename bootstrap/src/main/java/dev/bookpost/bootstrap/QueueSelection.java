@@ -1,11 +1,11 @@
 package dev.bookpost.bootstrap;
 
-import dev.bookpost.application.outbox.internal.operations.Operations;
-import dev.bookpost.application.outbox.internal.operations.OperatorFilter;
-import dev.bookpost.application.outbox.internal.operations.QueuedEmails;
+import dev.bookpost.application.outbox.operations.Operations;
+import dev.bookpost.application.outbox.operations.OperatorFilter;
+import dev.bookpost.application.outbox.operations.QueuedEmails;
 import dev.bookpost.bootstrap.settings.ReferenceConverter;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.search.EmailQuery;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;

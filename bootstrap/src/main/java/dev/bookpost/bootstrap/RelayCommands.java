@@ -3,8 +3,8 @@ package dev.bookpost.bootstrap;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.ProviderCheck;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.outbox.providers.ProviderCheck;
+import dev.bookpost.domain.studio.text.Texts;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

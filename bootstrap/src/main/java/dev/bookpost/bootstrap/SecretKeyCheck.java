@@ -2,7 +2,7 @@ package dev.bookpost.bootstrap;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.schema.MaintenanceTransaction;
-import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import dev.bookpost.persistence.outbox.sql.AesPayloadCipher;
 import java.io.IOException;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -3,13 +3,13 @@ package dev.bookpost.bootstrap;
 import static java.util.Objects.requireNonNullElse;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.demo.internal.SampleAccounts;
-import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.application.outbox.runtime.Running;
+import dev.bookpost.application.studio.demo.SampleAccounts;
 import dev.bookpost.bootstrap.settings.DatabaseUrl;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.http.pages.InboxPages;
-import dev.bookpost.smtp.outbox.Relay.Security;
+import dev.bookpost.http.studio.pages.demo.InboxPages;
+import dev.bookpost.smtp.outbox.client.Relay.Security;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;

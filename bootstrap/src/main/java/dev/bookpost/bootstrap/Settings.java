@@ -2,20 +2,20 @@ package dev.bookpost.bootstrap;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.outbox.DispatcherSettings;
-import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
+import dev.bookpost.application.outbox.runtime.OutboxOptions;
 import dev.bookpost.bootstrap.settings.DatabaseUrl;
 import dev.bookpost.bootstrap.settings.Secrets;
 import dev.bookpost.bootstrap.settings.SettingsFile;
-import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.RelayCheck;
-import dev.bookpost.domain.outbox.internal.providers.Loopback;
-import dev.bookpost.http.HttpSettings;
+import dev.bookpost.domain.outbox.providers.Loopback;
+import dev.bookpost.domain.outbox.providers.RelayCheck;
+import dev.bookpost.domain.studio.member.Passwords;
+import dev.bookpost.http.server.HttpSettings;
 import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.kafka.outbox.TopicLayout;
-import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.Relay.Security;
+import dev.bookpost.smtp.outbox.client.Relay;
+import dev.bookpost.smtp.outbox.client.Relay.Security;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.bookpost.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.member.Passwords;
+import dev.bookpost.domain.studio.member.Passwords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -3,7 +3,7 @@ package dev.bookpost.bootstrap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.http.outbox.internal.Console;
+import dev.bookpost.http.outbox.console.Console;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Sql;
 import java.io.IOException;

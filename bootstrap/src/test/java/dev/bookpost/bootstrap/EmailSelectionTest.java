@@ -3,9 +3,9 @@ package dev.bookpost.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.outbox.OperatorRepository.DeadFilter;
-import dev.bookpost.persistence.Database;
+import dev.bookpost.domain.outbox.store.OperatorRepository.DeadFilter;
+import dev.bookpost.domain.studio.Transactions;
+import dev.bookpost.persistence.studio.Database;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.jdbc.Sql;
 import org.junit.jupiter.api.Tag;

@@ -2,8 +2,8 @@ package dev.bookpost.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.Transaction;
-import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.studio.Transaction;
+import dev.bookpost.domain.studio.Transactions;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;

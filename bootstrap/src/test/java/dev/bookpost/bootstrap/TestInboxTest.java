@@ -3,8 +3,8 @@ package dev.bookpost.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.RelayCheck;
-import dev.bookpost.smtp.outbox.Relay.Security;
+import dev.bookpost.domain.outbox.providers.RelayCheck;
+import dev.bookpost.smtp.outbox.client.Relay.Security;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;

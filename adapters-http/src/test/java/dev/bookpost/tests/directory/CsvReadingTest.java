@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.application.directory.internal.ImportLine;
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.http.csv.internal.ColumnMeaning;
-import dev.bookpost.http.csv.internal.CsvTable;
-import dev.bookpost.http.csv.internal.MemberReader;
+import dev.bookpost.application.studio.importing.ImportLine;
+import dev.bookpost.domain.studio.refusal.Refusal;
+import dev.bookpost.http.studio.csv.ColumnMeaning;
+import dev.bookpost.http.studio.csv.CsvTable;
+import dev.bookpost.http.studio.csv.MemberReader;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.time.LocalDate;

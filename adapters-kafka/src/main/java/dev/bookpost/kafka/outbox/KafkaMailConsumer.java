@@ -1,11 +1,11 @@
 package dev.bookpost.kafka.outbox;
 
-import dev.bookpost.domain.outbox.ClaimSource;
-import dev.bookpost.domain.outbox.ForwardingGateway;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.providers.ForwardingGateway;
+import dev.bookpost.domain.outbox.store.ClaimSource;
+import dev.bookpost.domain.outbox.store.OutboxRepository;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

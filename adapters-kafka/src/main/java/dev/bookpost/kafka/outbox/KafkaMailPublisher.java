@@ -1,14 +1,14 @@
 package dev.bookpost.kafka.outbox;
 
-import dev.bookpost.domain.outbox.ClaimSource;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.Publication;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Published;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
-import dev.bookpost.domain.outbox.internal.runtime.EmailNames;
+import dev.bookpost.domain.outbox.runtime.EmailNames;
+import dev.bookpost.domain.outbox.store.ClaimSource;
+import dev.bookpost.domain.outbox.store.OutboxRepository;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

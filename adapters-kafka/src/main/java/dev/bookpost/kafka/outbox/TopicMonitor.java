@@ -3,7 +3,7 @@ package dev.bookpost.kafka.outbox;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
-import dev.bookpost.domain.outbox.internal.runtime.ThreadLoop;
+import dev.bookpost.domain.outbox.runtime.ThreadLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.bookpost.persistence.jdbc;
 
-import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

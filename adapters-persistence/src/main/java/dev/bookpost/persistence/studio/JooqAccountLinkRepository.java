@@ -3,10 +3,10 @@ package dev.bookpost.persistence.studio;
 import static dev.bookpost.persistence.generated.Tables.MEMBER;
 import static dev.bookpost.persistence.generated.Tables.MEMBER_TOKEN;
 
-import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.studio.internal.AccountLinkRepository;
+import dev.bookpost.domain.studio.member.AccountLinkRepository;
+import dev.bookpost.domain.studio.member.Member;
+import dev.bookpost.domain.studio.member.Token;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 

@@ -2,9 +2,9 @@ package dev.bookpost.persistence.studio;
 
 import static dev.bookpost.persistence.generated.tables.CalendarFeed.CALENDAR_FEED;
 
-import dev.bookpost.domain.feed.Feed;
-import dev.bookpost.domain.feed.FeedRepository;
-import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.studio.calendar.Feed;
+import dev.bookpost.domain.studio.calendar.FeedRepository;
+import dev.bookpost.domain.studio.member.Token;
 import dev.bookpost.persistence.generated.tables.records.CalendarFeedRecord;
 import java.util.List;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import static dev.bookpost.persistence.generated.Tables.BOOKING;
 import static dev.bookpost.persistence.generated.tables.MemberPass.MEMBER_PASS;
 import static dev.bookpost.persistence.studio.JooqPassRepository.USED;
 
-import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.domain.pass.PassLedger;
+import dev.bookpost.domain.studio.pass.Pass;
+import dev.bookpost.domain.studio.pass.PassLedger;
 import dev.bookpost.persistence.generated.tables.MemberPass;
 import java.time.LocalDate;
 import java.util.Collection;

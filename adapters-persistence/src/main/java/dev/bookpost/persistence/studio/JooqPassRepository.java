@@ -3,8 +3,8 @@ package dev.bookpost.persistence.studio;
 import static dev.bookpost.persistence.generated.Tables.BOOKING;
 import static dev.bookpost.persistence.generated.tables.MemberPass.MEMBER_PASS;
 
-import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.domain.pass.PassRepository;
+import dev.bookpost.domain.studio.pass.Pass;
+import dev.bookpost.domain.studio.pass.PassRepository;
 import dev.bookpost.persistence.generated.tables.MemberPass;
 import dev.bookpost.persistence.generated.tables.records.MemberPassRecord;
 import dev.bookpost.persistence.jdbc.SqlTemplate;

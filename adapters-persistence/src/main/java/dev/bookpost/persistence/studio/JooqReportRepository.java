@@ -2,10 +2,10 @@ package dev.bookpost.persistence.studio;
 
 import static dev.bookpost.persistence.generated.Tables.BOOKING;
 
-import dev.bookpost.domain.booking.Attendance;
-import dev.bookpost.domain.booking.BookingState.Status;
-import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.report.ReportRepository;
+import dev.bookpost.domain.studio.booking.Attendance;
+import dev.bookpost.domain.studio.booking.BookingState.Status;
+import dev.bookpost.domain.studio.report.ReportRepository;
+import dev.bookpost.domain.studio.time.Slot;
 import java.time.Duration;
 import java.util.List;
 import org.jooq.Condition;

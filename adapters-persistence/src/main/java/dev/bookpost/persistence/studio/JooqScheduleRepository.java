@@ -4,9 +4,9 @@ import static dev.bookpost.persistence.generated.Tables.RESOURCE_REVISION;
 import static dev.bookpost.persistence.generated.Tables.SESSION_SUCCESSOR;
 import static dev.bookpost.persistence.generated.Tables.WAITLIST_ENTRY;
 
-import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.studio.internal.ScheduleRepository;
-import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
+import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.domain.studio.timetable.ScheduleRepository;
+import dev.bookpost.domain.studio.timetable.ScheduleRepository.Successor;
 import dev.bookpost.persistence.generated.tables.records.SessionSuccessorRecord;
 import java.time.Duration;
 import java.time.Instant;

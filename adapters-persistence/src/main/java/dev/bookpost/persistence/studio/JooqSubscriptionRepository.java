@@ -5,12 +5,11 @@ import static dev.bookpost.persistence.generated.tables.StaffSubscription.STAFF_
 import static dev.bookpost.persistence.jdbc.SqlTemplate.SQL;
 import static dev.bookpost.persistence.jdbc.SqlTemplate.parameter;
 
-import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.notice.NotificationTopic;
-import dev.bookpost.domain.notice.SubscriptionRepository;
+import dev.bookpost.domain.studio.member.Member;
+import dev.bookpost.domain.studio.member.Role;
+import dev.bookpost.domain.studio.notice.NotificationTopic;
+import dev.bookpost.domain.studio.notice.SubscriptionRepository;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
-import dev.bookpost.persistence.member.JooqMemberRepository;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

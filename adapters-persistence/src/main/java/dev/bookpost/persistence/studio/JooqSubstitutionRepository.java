@@ -2,9 +2,9 @@ package dev.bookpost.persistence.studio;
 
 import static dev.bookpost.persistence.generated.tables.TeacherSubstitution.TEACHER_SUBSTITUTION;
 
-import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.booking.Substitution;
-import dev.bookpost.domain.timetable.SubstitutionRepository;
+import dev.bookpost.domain.studio.booking.Substitution;
+import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.domain.studio.timetable.SubstitutionRepository;
 import dev.bookpost.persistence.generated.tables.records.TeacherSubstitutionRecord;
 import java.util.List;
 import java.util.UUID;

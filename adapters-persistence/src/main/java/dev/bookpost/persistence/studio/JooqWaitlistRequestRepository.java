@@ -2,8 +2,8 @@ package dev.bookpost.persistence.studio;
 
 import static dev.bookpost.persistence.generated.Tables.WAITLIST_REQUEST;
 
-import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
+import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.domain.studio.waitlist.WaitlistRequestRepository;
 import dev.bookpost.persistence.generated.tables.records.WaitlistRequestRecord;
 import java.time.Instant;
 import java.util.Optional;

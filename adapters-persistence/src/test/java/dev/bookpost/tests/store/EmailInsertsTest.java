@@ -3,9 +3,9 @@ package dev.bookpost.tests.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.outbox.internal.storage.VersionedContents;
-import dev.bookpost.persistence.outbox.JooqOutbox;
+import dev.bookpost.domain.outbox.contents.NewMail;
+import dev.bookpost.domain.outbox.contents.VersionedContents;
+import dev.bookpost.persistence.outbox.postgres.JooqOutbox;
 import dev.bookpost.tests.jdbc.Sql;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.smtp.outbox.internal.Payloads;
+import dev.bookpost.smtp.outbox.payload.Payloads;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 

@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
-import dev.bookpost.domain.outbox.internal.providers.Loopback;
-import dev.bookpost.domain.outbox.internal.runtime.LiveHttpClient;
+import dev.bookpost.domain.outbox.providers.Loopback;
+import dev.bookpost.domain.outbox.runtime.LiveHttpClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -104,7 +104,7 @@ public final class OAuthTokens {
     }
 
     /** Returns a valid token by the deadline, which is on the clock of {@link System#nanoTime}. */
-    String get(long deadline) throws IOException {
+    public String get(long deadline) throws IOException {
         return get(deadline, System.nanoTime());
     }
 
@@ -152,11 +152,11 @@ public final class OAuthTokens {
     }
 
     /** Forgets the token after a server rejected it. */
-    void invalidate() {
+    public void invalidate() {
         token.set(null);
     }
 
-    boolean hasToken() {
+    public boolean hasToken() {
         return token.get() != null;
     }
 
@@ -212,12 +212,12 @@ public final class OAuthTokens {
     }
 
     /** Turns a failure of {@link #get} into an outcome. Only the endpoint's own refusal blames the credentials. */
-    static Unreachable outcomeOf(IOException failure) {
+    public static Unreachable outcomeOf(IOException failure) {
         RelayState state = failure instanceof RejectedException ? RelayState.PASSWORD_REFUSED : RelayState.UNREACHABLE;
         return new Unreachable(new Reply(0, String.valueOf(failure.getMessage())), state);
     }
 
-    static boolean isTokenFailure(Reply reply) {
+    public static boolean isTokenFailure(Reply reply) {
         return reply.text().startsWith(FAILURE);
     }
 

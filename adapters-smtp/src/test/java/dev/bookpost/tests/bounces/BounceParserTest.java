@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.smtp.outbox.BounceParser;
+import dev.bookpost.domain.outbox.bounces.BounceReport;
+import dev.bookpost.domain.outbox.contents.TrackingCode;
+import dev.bookpost.smtp.outbox.bounces.BounceParser;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -3,12 +3,12 @@ package dev.bookpost.tests.bounces;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.domain.outbox.BounceReport;
-import dev.bookpost.domain.outbox.BounceSource;
-import dev.bookpost.smtp.outbox.BounceParser;
-import dev.bookpost.smtp.outbox.ImapBounceSource;
-import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.domain.outbox.bounces.BounceReport;
+import dev.bookpost.domain.outbox.bounces.BounceSource;
+import dev.bookpost.smtp.outbox.bounces.BounceParser;
+import dev.bookpost.smtp.outbox.bounces.ImapBounceSource;
+import dev.bookpost.smtp.outbox.client.Relay;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -3,11 +3,11 @@ package dev.bookpost.tests.smtp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.RelayCheck;
-import dev.bookpost.domain.text.Texts;
-import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpOptions;
-import dev.bookpost.smtp.outbox.SmtpRelayCheck;
+import dev.bookpost.domain.outbox.providers.RelayCheck;
+import dev.bookpost.domain.studio.text.Texts;
+import dev.bookpost.smtp.outbox.client.Relay;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
+import dev.bookpost.smtp.outbox.client.SmtpRelayCheck;
 import java.time.Duration;
 import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,14 +1,14 @@
 package dev.bookpost.application.studio;
 
-import dev.bookpost.application.attendance.LateCancellations;
-import dev.bookpost.application.booking.BookingLifecycle;
-import dev.bookpost.application.booking.BookingNotifications;
-import dev.bookpost.application.booking.Reminders;
-import dev.bookpost.application.notice.StaffNotifications;
-import dev.bookpost.application.pass.PassCharges;
-import dev.bookpost.application.timetable.TeacherChangeEmails;
-import dev.bookpost.application.waitlist.WaitlistPriority;
-import dev.bookpost.application.waitlist.WaitlistPromotion;
+import dev.bookpost.application.studio.booking.BookingNotifications;
+import dev.bookpost.application.studio.booking.Reminders;
+import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
+import dev.bookpost.application.studio.notice.StaffNotifications;
+import dev.bookpost.application.studio.pass.PassCharges;
+import dev.bookpost.application.studio.register.LateCancellations;
+import dev.bookpost.application.studio.timetable.TeacherChangeEmails;
+import dev.bookpost.application.studio.waitlist.WaitlistPriority;
+import dev.bookpost.application.studio.waitlist.WaitlistPromotion;
 import java.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package dev.bookpost.bootstrap.settings;
 
-import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.outbox.contents.References;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.ITypeConverter;

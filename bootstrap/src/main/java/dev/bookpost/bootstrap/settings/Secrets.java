@@ -1,6 +1,6 @@
 package dev.bookpost.bootstrap.settings;
 
-import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
+import dev.bookpost.domain.outbox.providers.ProviderUrl;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,5 @@
 package dev.bookpost.db.schema;
 
-import dev.bookpost.db.schema.internal.MigrationBackoff;
-import dev.bookpost.db.schema.internal.SqlCauses;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;

@@ -1,7 +1,5 @@
 package dev.bookpost.db.schema;
 
-import dev.bookpost.db.schema.internal.MigrationFolder;
-import dev.bookpost.db.schema.internal.PostgresMigrations;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.bookpost.tests.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.db.schema.internal.SqlCauses;
+import dev.bookpost.db.schema.SqlCauses;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 

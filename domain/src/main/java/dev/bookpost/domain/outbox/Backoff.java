@@ -18,7 +18,7 @@ public enum Backoff {
     private static final Duration MAX_DELAY = Duration.ofHours(1);
     private static final int MAX_DOUBLINGS = 20;
 
-    Duration delay(Duration retryDelay, int failures) {
+    public Duration delay(Duration retryDelay, int failures) {
         if (this == FIXED) {
             return retryDelay;
         }

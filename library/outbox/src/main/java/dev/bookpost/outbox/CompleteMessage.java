@@ -3,7 +3,7 @@ package dev.bookpost.outbox;
 import static dev.bookpost.outbox.EmailLimits.require;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.smtp.outbox.internal.mime.AddressGroups;
+import dev.bookpost.smtp.outbox.mime.AddressGroups;
 import jakarta.mail.Address;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;

@@ -1,6 +1,6 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.db.schema.internal.DatabaseKind;
+import dev.bookpost.db.schema.DatabaseKind;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,10 +1,10 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.AlertRepository;
-import dev.bookpost.domain.outbox.BounceRepository;
-import dev.bookpost.domain.outbox.CaptureRepository;
-import dev.bookpost.domain.outbox.MailboxStatus;
-import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.bounces.BounceRepository;
+import dev.bookpost.domain.outbox.bounces.MailboxStatus;
+import dev.bookpost.domain.outbox.capture.CaptureRepository;
+import dev.bookpost.domain.outbox.health.AlertRepository;
+import dev.bookpost.domain.outbox.store.OutboxStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,12 +1,12 @@
 package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.internal.storage.Envelope;
-import dev.bookpost.domain.outbox.internal.storage.SizeLimits;
-import dev.bookpost.persistence.outbox.AesPayloadCipher;
-import dev.bookpost.smtp.outbox.internal.Payloads;
+import dev.bookpost.domain.outbox.contents.EncodedEmail;
+import dev.bookpost.domain.outbox.contents.Envelope;
+import dev.bookpost.domain.outbox.contents.SizeLimits;
+import dev.bookpost.persistence.outbox.sql.AesPayloadCipher;
+import dev.bookpost.smtp.outbox.payload.Payloads;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.EmailQuery;
-import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.outbox.contents.References;
+import dev.bookpost.domain.outbox.search.EmailQuery;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

@@ -1,11 +1,11 @@
 package dev.bookpost.outbox;
 
-import static dev.bookpost.domain.outbox.internal.storage.SizeLimits.MIB;
+import static dev.bookpost.domain.outbox.contents.SizeLimits.MIB;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.internal.storage.SizeLimits;
+import dev.bookpost.domain.outbox.contents.SizeLimits;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;

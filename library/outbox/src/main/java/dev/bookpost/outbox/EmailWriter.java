@@ -1,13 +1,13 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.EncodedEmail;
-import dev.bookpost.domain.outbox.OutboxStore;
-import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
-import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
-import dev.bookpost.domain.outbox.internal.storage.SiblingEmails;
-import dev.bookpost.persistence.jdbc.internal.SessionProbe;
-import dev.bookpost.smtp.outbox.internal.Subjects;
-import dev.bookpost.wiring.outbox.internal.ProviderChoice;
+import dev.bookpost.domain.outbox.contents.AddedEmail;
+import dev.bookpost.domain.outbox.contents.EncodedEmail;
+import dev.bookpost.domain.outbox.contents.KeptSubjects;
+import dev.bookpost.domain.outbox.contents.SiblingEmails;
+import dev.bookpost.domain.outbox.store.OutboxStore;
+import dev.bookpost.persistence.jdbc.SessionProbe;
+import dev.bookpost.smtp.outbox.mime.Subjects;
+import dev.bookpost.wiring.outbox.ProviderChoice;
 import jakarta.mail.internet.MimeMessage;
 import java.sql.Connection;
 import java.sql.SQLException;

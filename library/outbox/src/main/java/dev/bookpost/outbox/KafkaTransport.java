@@ -1,12 +1,12 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.application.outbox.Providers;
-import dev.bookpost.application.outbox.internal.OutboxAdapters.DispatcherRole;
-import dev.bookpost.application.outbox.internal.OutboxOptions;
-import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.application.outbox.dispatch.Providers;
+import dev.bookpost.application.outbox.runtime.OutboxAdapters.DispatcherRole;
+import dev.bookpost.application.outbox.runtime.OutboxOptions;
+import dev.bookpost.application.outbox.runtime.Running;
 import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.kafka.outbox.TopicLayout;
-import dev.bookpost.wiring.outbox.internal.ProviderWiring;
+import dev.bookpost.wiring.outbox.ProviderWiring;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.application.outbox.DispatchObserver;
-import dev.bookpost.application.outbox.internal.WrittenEmails;
+import dev.bookpost.application.outbox.dispatch.DispatchObserver;
+import dev.bookpost.application.outbox.runtime.WrittenEmails;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OutboxStore;
-import dev.bookpost.domain.outbox.internal.replies.Captures;
+import dev.bookpost.domain.outbox.capture.Captures;
+import dev.bookpost.domain.outbox.store.OutboxStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

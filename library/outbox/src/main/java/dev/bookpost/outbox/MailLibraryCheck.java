@@ -1,13 +1,13 @@
 package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.internal.providers.TestEmail;
-import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
-import dev.bookpost.domain.outbox.internal.runtime.IncompatibleLibraryError;
-import dev.bookpost.smtp.outbox.ApplicationComposer;
-import dev.bookpost.smtp.outbox.MessageOptions;
-import dev.bookpost.smtp.outbox.MessageWriter;
-import dev.bookpost.smtp.outbox.internal.Payloads;
+import dev.bookpost.domain.outbox.providers.TestEmail;
+import dev.bookpost.domain.outbox.runtime.ContextLoader;
+import dev.bookpost.domain.outbox.runtime.IncompatibleLibraryError;
+import dev.bookpost.smtp.outbox.mime.ApplicationComposer;
+import dev.bookpost.smtp.outbox.mime.MessageOptions;
+import dev.bookpost.smtp.outbox.mime.MessageWriter;
+import dev.bookpost.smtp.outbox.payload.Payloads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.internal.providers.Loopback;
+import dev.bookpost.domain.outbox.providers.Loopback;
 import dev.bookpost.smtp.outbox.OAuthTokens;
-import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.client.Relay;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.smtp.outbox.internal.mime.HeaderText;
+import dev.bookpost.smtp.outbox.mime.HeaderText;
 import jakarta.mail.internet.InternetAddress;
 import java.io.UnsupportedEncodingException;
 import org.jspecify.annotations.NullMarked;

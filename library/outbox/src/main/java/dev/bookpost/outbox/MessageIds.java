@@ -3,12 +3,12 @@ package dev.bookpost.outbox;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.EncodedEmail;
-import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
-import dev.bookpost.domain.outbox.internal.storage.Envelope;
-import dev.bookpost.smtp.outbox.MessageHeaders;
-import dev.bookpost.wiring.outbox.internal.ProviderChoice;
+import dev.bookpost.domain.outbox.contents.AddedEmail;
+import dev.bookpost.domain.outbox.contents.EncodedEmail;
+import dev.bookpost.domain.outbox.contents.Envelope;
+import dev.bookpost.domain.outbox.contents.TrackingCode;
+import dev.bookpost.smtp.outbox.mime.MessageHeaders;
+import dev.bookpost.wiring.outbox.ProviderChoice;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.util.Collections;

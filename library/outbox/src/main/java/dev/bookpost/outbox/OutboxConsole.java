@@ -2,17 +2,17 @@ package dev.bookpost.outbox;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.operations.Operator;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.http.outbox.internal.standalone.ConsoleRequest;
-import dev.bookpost.http.outbox.internal.standalone.PasswordGate;
-import dev.bookpost.http.outbox.internal.standalone.StandaloneConsole;
-import dev.bookpost.http.outbox.internal.standalone.StandaloneTexts;
-import dev.bookpost.http.outbox.internal.visit.ConsoleResponse;
-import dev.bookpost.smtp.outbox.ApplicationComposer;
-import dev.bookpost.wiring.outbox.internal.EmailPreviews;
-import dev.bookpost.wiring.outbox.internal.TestEmails;
+import dev.bookpost.http.outbox.console.standalone.ConsoleRequest;
+import dev.bookpost.http.outbox.console.standalone.PasswordGate;
+import dev.bookpost.http.outbox.console.standalone.StandaloneConsole;
+import dev.bookpost.http.outbox.console.standalone.StandaloneTexts;
+import dev.bookpost.http.outbox.console.visit.ConsoleResponse;
+import dev.bookpost.smtp.outbox.mime.ApplicationComposer;
+import dev.bookpost.wiring.outbox.EmailPreviews;
+import dev.bookpost.wiring.outbox.TestEmails;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

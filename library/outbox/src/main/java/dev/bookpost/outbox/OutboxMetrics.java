@@ -1,9 +1,9 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.application.outbox.DispatchObserver;
-import dev.bookpost.application.outbox.internal.RuntimeHealth;
-import dev.bookpost.domain.outbox.OutboxStore;
-import dev.bookpost.metrics.outbox.internal.MicrometerMetrics;
+import dev.bookpost.application.outbox.dispatch.DispatchObserver;
+import dev.bookpost.application.outbox.runtime.RuntimeHealth;
+import dev.bookpost.domain.outbox.store.OutboxStore;
+import dev.bookpost.metrics.outbox.MicrometerMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.internal.runtime.Causes;
+import dev.bookpost.domain.outbox.runtime.Causes;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;

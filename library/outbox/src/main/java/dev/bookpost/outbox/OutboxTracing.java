@@ -1,13 +1,13 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.ForwardingGateway;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
-import dev.bookpost.smtp.outbox.internal.StoredTraces;
+import dev.bookpost.domain.outbox.providers.ForwardingGateway;
+import dev.bookpost.smtp.outbox.payload.StoredTraces;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.Kind;

@@ -3,8 +3,8 @@ package dev.bookpost.outbox;
 import static dev.bookpost.outbox.EmailLimits.require;
 
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.NewMessage;
-import dev.bookpost.domain.outbox.internal.storage.Envelope;
+import dev.bookpost.domain.outbox.contents.Envelope;
+import dev.bookpost.domain.outbox.contents.NewMessage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;

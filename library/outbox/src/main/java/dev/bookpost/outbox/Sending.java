@@ -2,10 +2,10 @@ package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
-import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
-import dev.bookpost.wiring.outbox.internal.ProviderChoice;
+import dev.bookpost.domain.outbox.providers.ProviderUrl;
+import dev.bookpost.smtp.outbox.client.Relay;
+import dev.bookpost.smtp.outbox.client.SmtpProviders;
+import dev.bookpost.wiring.outbox.ProviderChoice;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

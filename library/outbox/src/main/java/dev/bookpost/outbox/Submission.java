@@ -1,7 +1,7 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.NewMessage;
-import dev.bookpost.domain.outbox.internal.storage.Envelope;
+import dev.bookpost.domain.outbox.contents.Envelope;
+import dev.bookpost.domain.outbox.contents.NewMessage;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

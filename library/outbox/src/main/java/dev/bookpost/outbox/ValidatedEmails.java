@@ -1,6 +1,6 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.NewMessage;
+import dev.bookpost.domain.outbox.contents.NewMessage;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

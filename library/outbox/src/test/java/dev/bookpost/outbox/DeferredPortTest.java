@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.store.OutboxStore;
 import java.lang.reflect.Method;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package dev.bookpost.spring;
 
-import dev.bookpost.domain.outbox.internal.runtime.Causes;
+import dev.bookpost.domain.outbox.runtime.Causes;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.UnsupportedDatabaseException;

@@ -1,7 +1,7 @@
 package dev.bookpost.spring;
 
-import dev.bookpost.domain.outbox.internal.providers.Provider;
-import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
+import dev.bookpost.domain.outbox.providers.Provider;
+import dev.bookpost.domain.outbox.providers.ProviderUrl;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.spring.internal.config.OutboxProperties;
 import dev.bookpost.spring.internal.config.OutboxSetupException;

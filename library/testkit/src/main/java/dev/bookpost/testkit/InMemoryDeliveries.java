@@ -1,10 +1,10 @@
 package dev.bookpost.testkit;
 
 import dev.bookpost.domain.outbox.Delivery;
-import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.ProviderStatus;
-import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.contents.TrackingCode;
+import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package dev.bookpost.testkit;
 
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.store.WaitRepository;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

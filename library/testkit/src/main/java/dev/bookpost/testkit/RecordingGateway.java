@@ -9,7 +9,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.smtp.outbox.MessageComposer;
-import dev.bookpost.smtp.outbox.internal.mime.StoredMessage;
+import dev.bookpost.smtp.outbox.mime.StoredMessage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;

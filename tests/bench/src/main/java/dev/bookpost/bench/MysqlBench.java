@@ -1,14 +1,14 @@
 package dev.bookpost.bench;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.outbox.ClaimEmailsUseCase;
-import dev.bookpost.application.outbox.DispatchObserver;
-import dev.bookpost.application.outbox.DispatcherSettings;
-import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
-import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
-import dev.bookpost.domain.outbox.ClaimSource;
-import dev.bookpost.domain.outbox.MailRules;
-import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
+import dev.bookpost.application.outbox.dispatch.ClaimEmailsUseCase;
+import dev.bookpost.application.outbox.dispatch.DispatchObserver;
+import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
+import dev.bookpost.application.outbox.routing.ProviderAssignments;
+import dev.bookpost.application.outbox.waiting.HeldEmails;
+import dev.bookpost.domain.outbox.rules.MailRules;
+import dev.bookpost.domain.outbox.store.ClaimSource;
+import dev.bookpost.persistence.outbox.mysql.MysqlOutboxStore;
 import dev.bookpost.tests.store.IdleEmails;
 import java.io.IOException;
 import java.nio.file.Path;

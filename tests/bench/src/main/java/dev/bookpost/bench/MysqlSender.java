@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.kagkarlsson.scheduler.serializer.Serializer;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.outbox.ValidatedEmails;
-import dev.bookpost.smtp.outbox.internal.Payloads;
+import dev.bookpost.smtp.outbox.payload.Payloads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,14 +1,14 @@
 package dev.bookpost.bench;
 
-import dev.bookpost.domain.booking.BookingMails;
-import dev.bookpost.domain.booking.BookingState;
-import dev.bookpost.domain.booking.MailWords;
-import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.booking.Studio.Brand;
-import dev.bookpost.domain.booking.Studio.Letterhead;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.persistence.Json;
+import dev.bookpost.domain.studio.booking.BookingState;
+import dev.bookpost.domain.studio.emails.BookingMails;
+import dev.bookpost.domain.studio.profile.MailWords;
+import dev.bookpost.domain.studio.profile.Studio.Brand;
+import dev.bookpost.domain.studio.profile.Studio.Letterhead;
+import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.persistence.jdbc.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

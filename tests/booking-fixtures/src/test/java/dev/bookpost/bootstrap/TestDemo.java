@@ -1,7 +1,7 @@
 package dev.bookpost.bootstrap;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.demo.internal.SampleAccounts;
+import dev.bookpost.application.studio.demo.SampleAccounts;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Program;

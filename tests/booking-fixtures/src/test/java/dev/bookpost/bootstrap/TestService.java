@@ -1,6 +1,6 @@
 package dev.bookpost.bootstrap;
 
-import dev.bookpost.http.pages.InboxPages.Inbox;
+import dev.bookpost.http.studio.pages.demo.InboxPages.Inbox;
 import java.net.URI;
 import java.time.Clock;
 

@@ -23,7 +23,7 @@ import org.yaml.snakeyaml.Yaml;
 /** Holds what tests send to the API and what they get against the description that the service serves. */
 final class OpenApi {
 
-    static final String TEXT = Scripts.read("dev/bookpost/http/openapi.yaml");
+    static final String TEXT = Scripts.read("dev/bookpost/http/studio/api/openapi.yaml");
     static final JsonNode FILE = read(TEXT);
 
     private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDialect(

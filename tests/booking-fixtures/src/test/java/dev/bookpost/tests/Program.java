@@ -6,7 +6,7 @@ import dev.bookpost.bootstrap.Inbox.CaughtMail;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.bootstrap.TestService;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.smtp.outbox.Relay.Security;
+import dev.bookpost.smtp.outbox.client.Relay.Security;
 import dev.bookpost.tests.network.Ports;
 import java.time.Clock;
 import java.time.DayOfWeek;

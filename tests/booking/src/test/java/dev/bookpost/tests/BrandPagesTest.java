@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Inbox.CaughtMail;
-import dev.bookpost.domain.booking.Colour;
+import dev.bookpost.domain.studio.profile.Colour;
 import dev.bookpost.tests.Client.Answer;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -108,7 +108,7 @@ class BrandPagesTest {
     @Test
     void a_logo_is_a_png_file_and_stands_on_every_page() throws IOException {
         Client client = Program.signIn(email);
-        byte[] logo = BrandPagesTest.class.getResourceAsStream("/dev/bookpost/smtp/logo.png").readAllBytes();
+        byte[] logo = BrandPagesTest.class.getResourceAsStream("/dev/bookpost/smtp/studio/logo.png").readAllBytes();
         assertThat(upload(client, new String(logo, ISO_8859_1).substring(9))).contains("Choose a PNG file");
         assertThat(upload(client, "a".repeat(1_000_000))).contains("Choose a PNG file");
         assertThat(operator.open("/")).contains("/assets/img/logo.svg");

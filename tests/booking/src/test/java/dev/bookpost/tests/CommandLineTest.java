@@ -3,7 +3,7 @@ package dev.bookpost.tests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Cli;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.studio.text.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

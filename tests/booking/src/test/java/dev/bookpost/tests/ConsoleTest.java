@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
-import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.http.outbox.internal.Console;
+import dev.bookpost.domain.studio.member.Role;
+import dev.bookpost.http.outbox.console.Console;
 import dev.bookpost.tests.Client.Answer;
 import java.util.List;
 import org.jooq.DSLContext;

@@ -4,7 +4,7 @@ import static dev.bookpost.tests.OpenApi.FILE;
 import static dev.bookpost.tests.Program.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.studio.refusal.Refusal.Code;
 import io.javalin.Javalin;
 import java.util.Arrays;
 import java.util.List;

@@ -2,17 +2,17 @@ package dev.bookpost.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.booking.Reminders;
-import dev.bookpost.application.desk.Mails;
-import dev.bookpost.application.member.Accounts;
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.member.Token.Purpose;
+import dev.bookpost.application.studio.booking.Reminders;
+import dev.bookpost.application.studio.console.Mails;
+import dev.bookpost.application.studio.member.Accounts;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.persistence.Database;
-import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.domain.outbox.contents.NewMail;
+import dev.bookpost.domain.studio.Transactions;
+import dev.bookpost.domain.studio.member.Member;
+import dev.bookpost.domain.studio.member.Token.Purpose;
+import dev.bookpost.domain.studio.refusal.Refusal;
+import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
+import dev.bookpost.persistence.studio.Database;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

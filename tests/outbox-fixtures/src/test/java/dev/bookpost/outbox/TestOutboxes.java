@@ -1,6 +1,6 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.store.OutboxStore;
 
 /** Builds an outbox on a store that the test has opened, and may have wrapped. */
 public final class TestOutboxes {

@@ -1,6 +1,6 @@
 package dev.bookpost.tests;
 
-import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.dispatch.DispatchObserver;
 import dev.bookpost.domain.outbox.Mail;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package dev.bookpost.tests;
 
-import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.contents.NewMail;
+import dev.bookpost.domain.outbox.store.OutboxTransactions;
 import dev.bookpost.testkit.InMemoryOutbox;
-import dev.bookpost.testkit.OutboxContract;
+import dev.bookpost.tests.outbox.OutboxContract;
 import java.time.Duration;
 
 class InMemoryOutboxTest extends OutboxContract {

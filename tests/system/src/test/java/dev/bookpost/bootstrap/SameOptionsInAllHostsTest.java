@@ -3,7 +3,7 @@ package dev.bookpost.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.application.outbox.runtime.Running;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;

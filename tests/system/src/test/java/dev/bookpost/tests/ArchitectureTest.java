@@ -12,7 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.bookpost.persistence.Database;
+import dev.bookpost.persistence.studio.Database;
 import dev.bookpost.tests.architecture.ProductionClasses;
 import dev.bookpost.tests.architecture.SystemClockRule;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +49,7 @@ class ArchitectureTest {
 
         /** What two adapters share belongs into the domain. */
         ADAPTERS_NEVER_MEET(
-                dev.bookpost.newadapter.outbox.internal.Offender.class,
+                dev.bookpost.newadapter.outbox.Offender.class,
                 slices().matching("dev.bookpost.(*)..").should().notDependOnEachOther()
                         .ignoreDependency(alwaysTrue(), CORE)
                         .ignoreDependency(HOSTS, alwaysTrue())),

@@ -3,7 +3,7 @@ package dev.bookpost.tests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.studio.text.Texts;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

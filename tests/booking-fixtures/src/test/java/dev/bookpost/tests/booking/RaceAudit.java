@@ -2,9 +2,9 @@ package dev.bookpost.tests.booking;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.studio.Transactions;
+import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.time.Slot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

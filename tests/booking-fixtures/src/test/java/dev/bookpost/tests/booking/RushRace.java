@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Inbox;
-import dev.bookpost.domain.member.Token;
-import dev.bookpost.persistence.Database;
+import dev.bookpost.domain.studio.member.Token;
+import dev.bookpost.persistence.studio.Database;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.Eventually;

@@ -2,7 +2,7 @@ package dev.bookpost.tests.attendance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.booking.ClockFixture;
 import dev.bookpost.tests.booking.TestStudio;

@@ -3,7 +3,7 @@ package dev.bookpost.tests.attendance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.domain.studio.hours.OpeningHours;
 import dev.bookpost.tests.booking.ClockFixture;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;

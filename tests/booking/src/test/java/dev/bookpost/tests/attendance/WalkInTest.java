@@ -2,7 +2,7 @@ package dev.bookpost.tests.attendance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.report.MonthlyReports;
+import dev.bookpost.application.studio.report.MonthlyReports;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
+import dev.bookpost.application.outbox.restore.RestoreCheck;
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
@@ -140,7 +140,7 @@ class RestoredStudioTest {
         }
         database = restore(way, database);
 
-        try (LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.internal.alerts.RestoreAlert");
+        try (LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.alerts.RestoreAlert");
                 Bookpost service = Program.start(database.url(), inbox, settings -> {
                     settings.adminEmail = new EmailAddress("boss@studio.example");
                     settings.adminPassword = "long enough";

@@ -3,8 +3,8 @@ package dev.bookpost.tests.booking;
 import static dev.bookpost.persistence.generated.tables.Studio.STUDIO;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.application.studio.booking.Bookings;
+import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.booking.TestStudio.Person;

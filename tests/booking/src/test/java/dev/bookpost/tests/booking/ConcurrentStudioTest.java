@@ -2,16 +2,16 @@ package dev.bookpost.tests.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.MoveOptions;
-import dev.bookpost.application.booking.internal.ChangeConsent;
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.Refusal.Code;
-import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.booking.Visit;
-import dev.bookpost.domain.member.Member;
+import dev.bookpost.application.studio.booking.Bookings;
+import dev.bookpost.application.studio.booking.ChangeConsent;
+import dev.bookpost.application.studio.booking.MoveOptions;
+import dev.bookpost.domain.studio.booking.Booking;
+import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
+import dev.bookpost.domain.studio.booking.Visit;
+import dev.bookpost.domain.studio.member.Member;
+import dev.bookpost.domain.studio.refusal.Refusal;
+import dev.bookpost.domain.studio.refusal.Refusal.Code;
+import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.bookpost.tests.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.List;

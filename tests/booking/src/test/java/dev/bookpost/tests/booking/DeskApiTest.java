@@ -3,7 +3,7 @@ package dev.bookpost.tests.booking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.UUID;

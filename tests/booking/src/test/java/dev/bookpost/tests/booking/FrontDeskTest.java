@@ -7,10 +7,10 @@ import static dev.bookpost.tests.booking.TestStudio.times;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.member.Profile;
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.application.studio.member.Profile;
+import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
+import dev.bookpost.domain.studio.refusal.Refusal;
+import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.booking.TestStudio.Person;

@@ -3,9 +3,9 @@ package dev.bookpost.tests.booking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.application.studio.booking.Bookings;
+import dev.bookpost.domain.studio.refusal.Refusal;
+import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.Eventually;

@@ -2,7 +2,7 @@ package dev.bookpost.tests.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.report.MonthlyReports.Figures;
+import dev.bookpost.application.studio.report.MonthlyReports.Figures;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.time.YearMonth;
 import java.util.Locale;

@@ -2,11 +2,11 @@ package dev.bookpost.tests.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.outbox.ProviderCheck;
-import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.outbox.providers.ProviderCheck;
+import dev.bookpost.domain.outbox.providers.RelayCheck;
+import dev.bookpost.domain.studio.member.Role;
+import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import dev.bookpost.tests.directory.ImportBrowser;

@@ -2,7 +2,7 @@ package dev.bookpost.tests.booking;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.smtp.BookpostComposer;
+import dev.bookpost.smtp.studio.BookpostComposer;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.util.List;

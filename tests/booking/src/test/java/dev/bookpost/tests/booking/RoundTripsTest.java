@@ -2,8 +2,8 @@ package dev.bookpost.tests.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.booking.internal.ChangeConsent;
-import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.application.studio.booking.ChangeConsent;
+import dev.bookpost.domain.studio.hours.OpeningHours;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.booking.TestStudio.Person;

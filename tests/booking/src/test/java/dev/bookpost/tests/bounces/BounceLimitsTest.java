@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.bootstrap.Cli;
-import dev.bookpost.domain.outbox.BounceReport;
-import dev.bookpost.smtp.outbox.BounceParser;
+import dev.bookpost.domain.outbox.bounces.BounceReport;
+import dev.bookpost.smtp.outbox.bounces.BounceParser;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

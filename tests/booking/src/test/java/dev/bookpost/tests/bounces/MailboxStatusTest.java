@@ -2,13 +2,13 @@ package dev.bookpost.tests.bounces;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.RecordBounceUseCase;
-import dev.bookpost.application.outbox.internal.events.ReadBouncesUseCase;
-import dev.bookpost.domain.outbox.BounceSource;
-import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.application.outbox.bounces.ReadBouncesUseCase;
+import dev.bookpost.application.outbox.bounces.RecordBounceUseCase;
+import dev.bookpost.domain.outbox.bounces.BounceSource;
+import dev.bookpost.domain.outbox.bounces.MailboxStatus;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
-import dev.bookpost.persistence.outbox.JooqBounceRepository;
-import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
+import dev.bookpost.persistence.outbox.postgres.JooqBounceRepository;
+import dev.bookpost.persistence.outbox.postgres.JooqMailboxStatus;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Program;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.bookpost.tests.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.demo.internal.Step;
+import dev.bookpost.application.studio.demo.Step;
 import dev.bookpost.bootstrap.TestDemo;
-import dev.bookpost.http.pages.InboxPages.Fault;
+import dev.bookpost.http.studio.pages.demo.InboxPages.Fault;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Program;

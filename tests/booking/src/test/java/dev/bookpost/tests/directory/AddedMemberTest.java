@@ -2,8 +2,8 @@ package dev.bookpost.tests.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.member.Profile;
-import dev.bookpost.domain.member.Member;
+import dev.bookpost.application.studio.member.Profile;
+import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio;

@@ -3,10 +3,10 @@ package dev.bookpost.tests.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.bookpost.application.directory.internal.ImportLine;
+import dev.bookpost.application.studio.importing.ImportLine;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.http.csv.internal.CsvTable;
-import dev.bookpost.http.csv.internal.MemberReader;
+import dev.bookpost.http.studio.csv.CsvTable;
+import dev.bookpost.http.studio.csv.MemberReader;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio.Person;

@@ -3,7 +3,7 @@ package dev.bookpost.tests.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio;

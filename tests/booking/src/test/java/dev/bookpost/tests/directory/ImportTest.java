@@ -2,8 +2,8 @@ package dev.bookpost.tests.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.studio.member.Token;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio;

@@ -3,8 +3,8 @@ package dev.bookpost.tests.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Cli;
-import dev.bookpost.domain.member.Member;
-import dev.bookpost.persistence.member.JooqDirectoryRepository;
+import dev.bookpost.domain.studio.member.Member;
+import dev.bookpost.persistence.studio.JooqDirectoryRepository;
 import dev.bookpost.tests.jdbc.Sql;
 import java.util.List;
 import org.jooq.DSLContext;

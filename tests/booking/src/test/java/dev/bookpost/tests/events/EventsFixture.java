@@ -1,8 +1,8 @@
 package dev.bookpost.tests.events;
 
-import dev.bookpost.application.events.internal.EventFeed;
-import dev.bookpost.domain.Transaction;
-import dev.bookpost.domain.events.internal.StudioEvent;
+import dev.bookpost.application.studio.events.EventFeed;
+import dev.bookpost.domain.studio.Transaction;
+import dev.bookpost.domain.studio.events.StudioEvent;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.booking.MovableClock;

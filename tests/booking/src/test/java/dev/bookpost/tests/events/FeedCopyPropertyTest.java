@@ -4,9 +4,9 @@ import static dev.bookpost.tests.booking.TestStudio.times;
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.timetable.internal.ClassMoves;
-import dev.bookpost.domain.booking.OpeningHours;
-import dev.bookpost.domain.member.Member;
+import dev.bookpost.application.studio.classmove.ClassMoves;
+import dev.bookpost.domain.studio.hours.OpeningHours;
+import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.booking.MovableClock;

@@ -3,10 +3,10 @@ package dev.bookpost.tests.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Cli;
-import dev.bookpost.domain.events.internal.StudioEvent;
-import dev.bookpost.domain.events.internal.WebhookEndpoint;
-import dev.bookpost.http.events.internal.SignedWebhook;
-import dev.bookpost.http.outbox.internal.webhook.AlertWebhook;
+import dev.bookpost.domain.studio.events.StudioEvent;
+import dev.bookpost.domain.studio.events.WebhookEndpoint;
+import dev.bookpost.http.outbox.webhook.AlertWebhook;
+import dev.bookpost.http.studio.events.SignedWebhook;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.network.Ports;

@@ -2,12 +2,12 @@ package dev.bookpost.tests.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.events.internal.WebhookDelivery;
-import dev.bookpost.application.events.internal.WebhookMonitor;
-import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
-import dev.bookpost.domain.events.internal.StudioEvent;
-import dev.bookpost.domain.events.internal.WebhookEndpoint;
-import dev.bookpost.http.events.internal.SignedWebhook;
+import dev.bookpost.application.outbox.alerts.AlertPoster;
+import dev.bookpost.application.studio.events.WebhookDelivery;
+import dev.bookpost.application.studio.events.WebhookMonitor;
+import dev.bookpost.domain.studio.events.StudioEvent;
+import dev.bookpost.domain.studio.events.WebhookEndpoint;
+import dev.bookpost.http.studio.events.SignedWebhook;
 import dev.bookpost.tests.Eventually;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.bookpost.tests.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.domain.outbox.internal.providers.Proxies;
-import dev.bookpost.http.outbox.internal.webhook.WebhookClient;
+import dev.bookpost.domain.outbox.providers.Proxies;
+import dev.bookpost.http.outbox.webhook.WebhookClient;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.network.Ports;
 import dev.bookpost.tests.providers.TestCertificate;

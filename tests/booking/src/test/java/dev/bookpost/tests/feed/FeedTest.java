@@ -2,8 +2,8 @@ package dev.bookpost.tests.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.studio.member.Role;
+import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;

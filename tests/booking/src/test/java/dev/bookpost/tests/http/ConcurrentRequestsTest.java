@@ -2,7 +2,7 @@ package dev.bookpost.tests.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.studio.hours.BookingWindow;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.Eventually;

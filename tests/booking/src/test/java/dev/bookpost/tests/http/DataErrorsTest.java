@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.Page;
-import dev.bookpost.persistence.Database;
+import dev.bookpost.persistence.studio.Database;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.TestDatabase;

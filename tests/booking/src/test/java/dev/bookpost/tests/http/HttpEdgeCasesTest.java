@@ -3,9 +3,9 @@ package dev.bookpost.tests.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.text.Texts;
-import dev.bookpost.http.HttpServer;
+import dev.bookpost.domain.studio.refusal.Refusal;
+import dev.bookpost.domain.studio.text.Texts;
+import dev.bookpost.http.server.HttpServer;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.booking.TestStudio;

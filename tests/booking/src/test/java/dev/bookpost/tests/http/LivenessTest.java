@@ -3,8 +3,8 @@ package dev.bookpost.tests.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.CaptureMode;
-import dev.bookpost.http.Monitoring;
-import dev.bookpost.http.internal.DispatcherHealth;
+import dev.bookpost.http.server.DispatcherHealth;
+import dev.bookpost.http.server.Monitoring;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.network.Ports;
 import io.micrometer.prometheusmetrics.PrometheusConfig;

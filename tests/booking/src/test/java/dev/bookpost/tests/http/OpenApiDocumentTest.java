@@ -14,7 +14,7 @@ import org.yaml.snakeyaml.Yaml;
 /** What a generated client needs from the document. Other tests check every request and response against it. */
 class OpenApiDocumentTest {
     private static final JsonNode FILE =
-            new JsonMapper().valueToTree(new Yaml().load(Scripts.read("dev/bookpost/http/openapi.yaml")));
+            new JsonMapper().valueToTree(new Yaml().load(Scripts.read("dev/bookpost/http/studio/api/openapi.yaml")));
 
     @Test
     void every_operation_has_its_own_id() {

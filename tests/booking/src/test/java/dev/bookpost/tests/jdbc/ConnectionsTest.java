@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
-import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import dev.bookpost.persistence.studio.Database;
 import dev.bookpost.tests.Eventually;
 import java.io.IOException;
 import java.net.SocketTimeoutException;

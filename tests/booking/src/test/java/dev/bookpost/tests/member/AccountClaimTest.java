@@ -3,10 +3,10 @@ package dev.bookpost.tests.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.application.feed.CalendarFeeds;
-import dev.bookpost.application.member.Members;
-import dev.bookpost.application.member.Profile;
-import dev.bookpost.domain.member.Member;
+import dev.bookpost.application.studio.calendar.CalendarFeeds;
+import dev.bookpost.application.studio.member.Members;
+import dev.bookpost.application.studio.member.Profile;
+import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio;
 import java.util.List;

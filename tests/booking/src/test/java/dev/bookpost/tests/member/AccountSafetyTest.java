@@ -4,7 +4,7 @@ import static dev.bookpost.tests.booking.TestStudio.PASSWORD;
 import static dev.bookpost.tests.booking.TestStudio.newEmail;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;

@@ -3,8 +3,8 @@ package dev.bookpost.tests.member;
 import static dev.bookpost.tests.booking.TestStudio.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.member.Members;
-import dev.bookpost.domain.member.Passwords;
+import dev.bookpost.application.studio.member.Members;
+import dev.bookpost.domain.studio.member.Passwords;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio;

@@ -2,9 +2,9 @@ package dev.bookpost.tests.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.member.Staff;
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.application.studio.member.Staff;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.MovableClock;

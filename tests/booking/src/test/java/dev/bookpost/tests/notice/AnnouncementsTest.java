@@ -3,7 +3,7 @@ package dev.bookpost.tests.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.tests.booking.QueuedEmails;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;

@@ -2,9 +2,9 @@ package dev.bookpost.tests.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.notice.internal.Calls;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.application.studio.notice.Calls;
+import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
+import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio;

@@ -3,9 +3,9 @@ package dev.bookpost.tests.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.bookpost.application.booking.internal.WeeklyTime;
-import dev.bookpost.application.timetable.internal.ClassMoves;
-import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.application.studio.classmove.ClassMoves;
+import dev.bookpost.application.studio.heldseats.WeeklyTime;
+import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio;
 import java.io.IOException;

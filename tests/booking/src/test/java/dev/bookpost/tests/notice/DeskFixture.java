@@ -2,18 +2,18 @@ package dev.bookpost.tests.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.desk.internal.StudioResends;
-import dev.bookpost.application.outbox.DispatchObserver;
-import dev.bookpost.application.outbox.Providers;
-import dev.bookpost.application.outbox.internal.OutboxOptions;
-import dev.bookpost.application.outbox.internal.OutboxRuntime;
-import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.application.outbox.dispatch.DispatchObserver;
+import dev.bookpost.application.outbox.dispatch.Providers;
+import dev.bookpost.application.outbox.restore.RestoreCheck;
+import dev.bookpost.application.outbox.runtime.OutboxOptions;
+import dev.bookpost.application.outbox.runtime.OutboxRuntime;
+import dev.bookpost.application.studio.console.StudioResends;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
-import dev.bookpost.persistence.outbox.JooqOutboxStore;
-import dev.bookpost.smtp.outbox.internal.StoredTraces;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.studio.member.Role;
+import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
+import dev.bookpost.smtp.outbox.payload.StoredTraces;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.MovableClock;

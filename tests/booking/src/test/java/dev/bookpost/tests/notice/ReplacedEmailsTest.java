@@ -3,7 +3,7 @@ package dev.bookpost.tests.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.List;

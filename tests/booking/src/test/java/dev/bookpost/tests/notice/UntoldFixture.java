@@ -1,8 +1,8 @@
 package dev.bookpost.tests.notice;
 
-import dev.bookpost.application.notice.internal.Calls;
-import dev.bookpost.application.timetable.internal.Announcements;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.application.studio.notice.Announcements;
+import dev.bookpost.application.studio.notice.Calls;
+import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.QueuedEmails;

@@ -2,8 +2,8 @@ package dev.bookpost.tests.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.booking.internal.Untold;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.application.studio.news.Untold;
+import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.QueuedEmails;
 import dev.bookpost.tests.booking.TestStudio;

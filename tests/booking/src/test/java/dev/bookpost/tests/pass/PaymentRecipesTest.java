@@ -3,7 +3,7 @@ package dev.bookpost.tests.pass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.bookpost.application.booking.internal.RequestKeys;
+import dev.bookpost.application.studio.booking.RequestKeys;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.booking.TestStudio;

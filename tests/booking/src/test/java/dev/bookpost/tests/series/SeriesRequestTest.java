@@ -2,9 +2,9 @@ package dev.bookpost.tests.series;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.timetable.internal.PendingRequests;
-import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.application.studio.desk.PendingRequests;
+import dev.bookpost.domain.studio.member.Role;
+import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.tests.booking.QueuedEmails;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio.Person;

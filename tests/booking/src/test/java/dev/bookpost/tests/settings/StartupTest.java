@@ -3,7 +3,7 @@ package dev.bookpost.tests.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Cli;
-import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import dev.bookpost.persistence.outbox.sql.AesPayloadCipher;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.smtp.MockProvider;

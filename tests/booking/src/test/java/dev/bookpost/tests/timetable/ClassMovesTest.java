@@ -3,11 +3,11 @@ package dev.bookpost.tests.timetable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.application.booking.internal.WeeklyTime;
-import dev.bookpost.application.timetable.internal.ClassMoves;
-import dev.bookpost.application.timetable.internal.ClassMoves.Obstacle;
-import dev.bookpost.application.timetable.internal.ClassMoves.Result;
-import dev.bookpost.domain.member.Member;
+import dev.bookpost.application.studio.classmove.ClassMoves;
+import dev.bookpost.application.studio.classmove.ClassMoves.Obstacle;
+import dev.bookpost.application.studio.classmove.ClassMoves.Result;
+import dev.bookpost.application.studio.heldseats.WeeklyTime;
+import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.tests.booking.QueuedEmails;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio;

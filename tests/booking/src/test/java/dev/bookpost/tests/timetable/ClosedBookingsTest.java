@@ -3,9 +3,9 @@ package dev.bookpost.tests.timetable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.application.timetable.internal.ClosedBookings;
-import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.member.Member;
+import dev.bookpost.application.studio.timetable.ClosedBookings;
+import dev.bookpost.domain.studio.member.Member;
+import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.tests.booking.QueuedEmails;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio;

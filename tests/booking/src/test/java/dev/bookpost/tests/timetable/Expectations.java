@@ -2,11 +2,11 @@ package dev.bookpost.tests.timetable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.text.Texts;
-import dev.bookpost.domain.text.Times;
+import dev.bookpost.domain.studio.booking.Booking;
+import dev.bookpost.domain.studio.member.Member;
+import dev.bookpost.domain.studio.text.Texts;
+import dev.bookpost.domain.studio.text.Times;
+import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.tests.booking.TestStudio;
 import java.io.IOException;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.bookpost.tests.timetable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.domain.studio.hours.OpeningHours;
 import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

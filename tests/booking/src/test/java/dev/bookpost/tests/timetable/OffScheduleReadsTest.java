@@ -2,10 +2,10 @@ package dev.bookpost.tests.timetable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.timetable.internal.OffSchedule;
-import dev.bookpost.domain.Transaction;
-import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.persistence.JooqTransaction;
+import dev.bookpost.application.studio.classmove.OffSchedule;
+import dev.bookpost.domain.studio.Transaction;
+import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.persistence.studio.JooqTransaction;
 import dev.bookpost.tests.booking.TestStudio;
 import java.util.UUID;
 import org.jooq.DSLContext;

@@ -2,7 +2,7 @@ package dev.bookpost.tests.timetable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;

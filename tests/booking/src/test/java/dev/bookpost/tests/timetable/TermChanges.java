@@ -2,14 +2,14 @@ package dev.bookpost.tests.timetable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.timetable.internal.ClassMoves;
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.booking.Visit;
-import dev.bookpost.domain.member.Member;
+import dev.bookpost.application.studio.booking.Bookings;
+import dev.bookpost.application.studio.classmove.ClassMoves;
+import dev.bookpost.domain.studio.booking.Booking;
+import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.booking.Visit;
+import dev.bookpost.domain.studio.member.Member;
+import dev.bookpost.domain.studio.refusal.Refusal;
+import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.tests.booking.TestStudio;
 import java.time.Clock;
 import java.time.Instant;

@@ -3,9 +3,9 @@ package dev.bookpost.tests.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.bookpost.application.member.Members;
-import dev.bookpost.application.member.Staff;
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.application.studio.member.Members;
+import dev.bookpost.application.studio.member.Staff;
+import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.db.schema.Scripts;
-import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.booking.StudioFixture;
@@ -51,7 +51,7 @@ class TokenRolesTest extends StudioFixture {
                 .map(line -> line.split(" +"))
                 .forEach(row -> Stream.of(row).skip(1).forEach(id -> needed.put(id, row[0])));
         JsonNode paths = new JsonMapper()
-                .valueToTree(new Yaml().load(Scripts.read("dev/bookpost/http/openapi.yaml")))
+                .valueToTree(new Yaml().load(Scripts.read("dev/bookpost/http/studio/api/openapi.yaml")))
                 .get("paths");
         assertThat(needed).containsOnlyKeys(paths.findValuesAsText("operationId"));
         Map<String, Client> tokens = tokens();

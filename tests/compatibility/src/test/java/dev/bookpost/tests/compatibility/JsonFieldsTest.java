@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.Yaml;
 /** Compares the OpenAPI file with the released one. The API tests check real responses against the current file. */
 class JsonFieldsTest {
 
-    private static final String CURRENT = Scripts.read("dev/bookpost/http/openapi.yaml");
+    private static final String CURRENT = Scripts.read("dev/bookpost/http/studio/api/openapi.yaml");
 
     @Test
     void released_parameters_and_fields_keep_their_names_types_and_values() throws IOException {

@@ -1,12 +1,12 @@
 package dev.bookpost.tests.compatibility;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.jdbc.Sql;
+import dev.bookpost.tests.outbox.FakeGateway;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

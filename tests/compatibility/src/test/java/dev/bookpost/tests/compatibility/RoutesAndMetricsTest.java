@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
-import dev.bookpost.http.pages.InboxPages.Fault;
+import dev.bookpost.http.studio.pages.demo.InboxPages.Fault;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.TestDatabase;

@@ -1,7 +1,7 @@
 package dev.bookpost.tests.bounces;
 
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.contents.TrackingCode;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package dev.bookpost.tests.store;
 
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.OutboxStore;
-import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
+import dev.bookpost.domain.outbox.rules.RequeueRule;
+import dev.bookpost.domain.outbox.store.OutboxStore;
 import java.util.UUID;
 
 /** What an operator does, for a test that has a store and no outbox. */

@@ -1,12 +1,12 @@
 package dev.bookpost.tests.store;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.db.schema.internal.PrefixedMigrations;
+import dev.bookpost.db.schema.PrefixedMigrations;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.persistence.outbox.JooqOutboxStore;
-import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
+import dev.bookpost.persistence.outbox.mysql.MysqlOutboxStore;
+import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.tests.jdbc.Jdbc;
 import java.lang.reflect.Constructor;
 import java.nio.charset.StandardCharsets;

@@ -2,16 +2,16 @@ package dev.bookpost.tests.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.TestAlerts;
-import dev.bookpost.application.outbox.internal.alerts.OperatorAlerts;
+import dev.bookpost.application.outbox.alerts.OperatorAlerts;
+import dev.bookpost.application.outbox.dispatch.TestAlerts;
 import dev.bookpost.domain.outbox.AlertChannel;
-import dev.bookpost.domain.outbox.DispatcherReport;
-import dev.bookpost.domain.outbox.OutboxActivity;
-import dev.bookpost.domain.outbox.OutboxStore;
-import dev.bookpost.domain.outbox.Overview;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.http.outbox.WebhookAlertChannel;
-import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.domain.outbox.health.DispatcherReport;
+import dev.bookpost.domain.outbox.health.OutboxActivity;
+import dev.bookpost.domain.outbox.health.Overview;
+import dev.bookpost.domain.outbox.store.OutboxStore;
+import dev.bookpost.http.outbox.webhook.WebhookAlertChannel;
+import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.tests.http.MockEndpoint;
 import dev.bookpost.tests.outbox.OutboxFixture;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.store.StoreFixture;
 import java.sql.Connection;
 import java.sql.SQLException;

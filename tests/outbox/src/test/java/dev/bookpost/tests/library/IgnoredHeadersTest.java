@@ -3,7 +3,7 @@ package dev.bookpost.tests.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.smtp.outbox.internal.mime.StoredMessage;
+import dev.bookpost.smtp.outbox.mime.StoredMessage;
 import dev.bookpost.tests.http.LogRecorder;
 import jakarta.mail.internet.MimeMessage;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.runtime.IncompatibleLibraryError;
-import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.domain.outbox.runtime.IncompatibleLibraryError;
+import dev.bookpost.tests.outbox.FakeGateway;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -273,7 +273,7 @@ class LibraryOperationsTest extends HostApplication {
         provider.answer("RCPT", "550 5.1.1 <" + ANN + "> does not exist");
         commit(welcome(ANN));
 
-        try (LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.internal.GivenUpLog")) {
+        try (LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.runtime.GivenUpLog")) {
             outbox.sendDue();
 
             assertThat(log.messages()).singleElement().asString().contains("is dead", trace);

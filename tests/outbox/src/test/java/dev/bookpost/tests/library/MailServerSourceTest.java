@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.ProviderStatus;
-import dev.bookpost.domain.outbox.internal.replies.NoServer;
+import dev.bookpost.domain.outbox.replies.NoServer;
 import dev.bookpost.outbox.KafkaTransport;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;

@@ -38,7 +38,7 @@ class PreloadingTest {
                 assertThat(loader.holds.keySet()).isNotEmpty().noneMatch(Thread::isAlive);
                 assertThat(Stream.of(
                                 "org.jooq.impl.DSL",
-                                "dev.bookpost.smtp.outbox.internal.Payloads",
+                                "dev.bookpost.smtp.outbox.payload.Payloads",
                                 "org.eclipse.angus.mail.handlers.multipart_mixed"))
                         .allMatch(loader::hasLoaded);
             } finally {

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.http.outbox.internal.Console;
+import dev.bookpost.http.outbox.console.Console;
 import dev.bookpost.outbox.JdkConsoleHandler;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;

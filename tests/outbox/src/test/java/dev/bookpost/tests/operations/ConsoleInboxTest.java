@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.bookpost.http.outbox.internal.inbox.CapturePage;
+import dev.bookpost.http.outbox.console.inbox.CapturePage;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.smtp.outbox.internal.mime.StoredMessage;
+import dev.bookpost.smtp.outbox.mime.StoredMessage;
 import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.store.StoreFixture;
 import jakarta.mail.MessagingException;

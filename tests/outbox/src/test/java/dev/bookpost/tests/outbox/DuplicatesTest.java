@@ -3,12 +3,12 @@ package dev.bookpost.tests.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.smtp.outbox.Composer;
-import dev.bookpost.smtp.outbox.EmailComposer;
-import dev.bookpost.smtp.outbox.SmtpMailGateway;
-import dev.bookpost.smtp.outbox.SmtpOptions;
-import dev.bookpost.smtp.outbox.SmtpProvider;
+import dev.bookpost.domain.outbox.contents.NewMail;
+import dev.bookpost.smtp.outbox.client.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
+import dev.bookpost.smtp.outbox.client.SmtpProvider;
+import dev.bookpost.smtp.outbox.mime.Composer;
+import dev.bookpost.smtp.outbox.mime.EmailComposer;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

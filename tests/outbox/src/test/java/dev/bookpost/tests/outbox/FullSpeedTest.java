@@ -2,9 +2,8 @@ package dev.bookpost.tests.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.application.outbox.dispatch.Dispatcher;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Eventually;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

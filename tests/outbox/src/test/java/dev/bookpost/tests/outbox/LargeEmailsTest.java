@@ -1,18 +1,18 @@
 package dev.bookpost.tests.outbox;
 
-import static dev.bookpost.domain.outbox.ClaimLimits.Admission.LATER;
-import static dev.bookpost.domain.outbox.ClaimLimits.Admission.LOAD;
-import static dev.bookpost.domain.outbox.ClaimLimits.Admission.TOO_LARGE;
+import static dev.bookpost.domain.outbox.store.ClaimLimits.Admission.LATER;
+import static dev.bookpost.domain.outbox.store.ClaimLimits.Admission.LOAD;
+import static dev.bookpost.domain.outbox.store.ClaimLimits.Admission.TOO_LARGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.bookpost.application.outbox.ClaimEmailsUseCase;
-import dev.bookpost.application.outbox.DispatchObserver;
-import dev.bookpost.application.outbox.TestDispatch;
-import dev.bookpost.domain.outbox.ClaimLimits;
-import dev.bookpost.domain.outbox.ClaimSource;
+import dev.bookpost.application.outbox.dispatch.ClaimEmailsUseCase;
+import dev.bookpost.application.outbox.dispatch.DispatchObserver;
+import dev.bookpost.application.outbox.dispatch.TestDispatch;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.store.ClaimLimits;
+import dev.bookpost.domain.outbox.store.ClaimSource;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.bookpost.tests.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.persistence.outbox.JooqOutboxRepository;
-import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.persistence.outbox.postgres.JooqOutboxRepository;
+import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.tests.Eventually;
 import java.time.Duration;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.bookpost.tests.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.Dispatcher;
-import dev.bookpost.application.outbox.DispatcherClock;
-import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.dispatch.Dispatcher;
+import dev.bookpost.application.outbox.dispatch.DispatcherClock;
+import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
 import dev.bookpost.tests.Eventually;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;

@@ -2,8 +2,8 @@ package dev.bookpost.tests.pacing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.DispatcherSettings;
-import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
+import dev.bookpost.domain.outbox.rules.MailRules;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.outbox.OutboxFixture;
 import dev.bookpost.tests.smtp.MockProvider;

@@ -2,17 +2,17 @@ package dev.bookpost.tests.pacing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.Dispatcher;
-import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.dispatch.Dispatcher;
+import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.MailFlow;
-import dev.bookpost.domain.outbox.MailRules;
-import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.RetryPolicy;
-import dev.bookpost.smtp.outbox.SmtpOptions;
-import dev.bookpost.smtp.outbox.SmtpRelayCheck;
+import dev.bookpost.domain.outbox.health.MailFlow;
+import dev.bookpost.domain.outbox.providers.RelayCheck;
+import dev.bookpost.domain.outbox.rules.MailRules;
+import dev.bookpost.domain.outbox.rules.RetryPolicy;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
+import dev.bookpost.smtp.outbox.client.SmtpRelayCheck;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.outbox.OutboxFixture;
 import dev.bookpost.tests.smtp.MockProvider;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.RejectionCause;
-import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
-import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
-import dev.bookpost.providers.outbox.internal.ApiProviders;
-import dev.bookpost.smtp.outbox.Composer;
-import dev.bookpost.smtp.outbox.SmtpOptions;
-import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
+import dev.bookpost.domain.outbox.providers.ComposedEmails;
+import dev.bookpost.domain.outbox.providers.ProviderUrl;
+import dev.bookpost.providers.outbox.ApiProviders;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
+import dev.bookpost.smtp.outbox.client.SmtpProviders;
+import dev.bookpost.smtp.outbox.mime.Composer;
 import dev.bookpost.tests.smtp.MockProvider;
 import jakarta.mail.MessagingException;
 import java.io.IOException;

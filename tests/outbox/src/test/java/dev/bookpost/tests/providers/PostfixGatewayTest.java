@@ -2,12 +2,12 @@ package dev.bookpost.tests.providers;
 
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.RejectionCause;
-import dev.bookpost.smtp.outbox.Composer;
-import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpMailGateway;
-import dev.bookpost.smtp.outbox.SmtpOptions;
-import dev.bookpost.smtp.outbox.SmtpProvider;
-import dev.bookpost.smtp.outbox.TrustedCertificates;
+import dev.bookpost.smtp.outbox.client.Relay;
+import dev.bookpost.smtp.outbox.client.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
+import dev.bookpost.smtp.outbox.client.SmtpProvider;
+import dev.bookpost.smtp.outbox.client.TrustedCertificates;
+import dev.bookpost.smtp.outbox.mime.Composer;
 import dev.bookpost.tests.smtp.Postfix;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package dev.bookpost.tests.providers;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.domain.outbox.OutboxStore;
-import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.domain.outbox.store.OutboxStore;
+import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.tests.TestDatabase;
 import java.time.Duration;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.bookpost.tests.providers;
 
-import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.tests.store.StoreUnderTest;
 import java.time.Duration;
 import java.util.HashMap;

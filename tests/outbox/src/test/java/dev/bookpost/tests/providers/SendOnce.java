@@ -1,8 +1,8 @@
 package dev.bookpost.tests.providers;
 
-import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
-import dev.bookpost.providers.outbox.internal.ApiGateway;
-import dev.bookpost.providers.outbox.internal.ApiProviders;
+import dev.bookpost.domain.outbox.providers.ProviderUrl;
+import dev.bookpost.providers.outbox.ApiProviders;
+import dev.bookpost.providers.outbox.api.ApiGateway;
 import java.time.Clock;
 
 /** Sends one email to the provider URL in its argument, and prints what happened. It runs in a JVM of its own. */

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent;
-import dev.bookpost.domain.outbox.internal.providers.EventParser;
-import dev.bookpost.domain.outbox.internal.providers.EventParser.NotAuthenticException;
-import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
-import dev.bookpost.providers.outbox.internal.ApiProviders;
+import dev.bookpost.domain.outbox.contents.TrackingCode;
+import dev.bookpost.domain.outbox.providers.DeliveryEvent;
+import dev.bookpost.domain.outbox.providers.EventParser;
+import dev.bookpost.domain.outbox.providers.EventParser.NotAuthenticException;
+import dev.bookpost.domain.outbox.providers.ProviderUrl;
+import dev.bookpost.providers.outbox.ApiProviders;
 import dev.bookpost.tests.providers.StandIn.Email;
 import dev.bookpost.tests.providers.StandIn.Event;
 import java.io.IOException;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.internal.providers.Provider;
-import dev.bookpost.domain.outbox.internal.providers.ProviderMatch;
-import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
-import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.smtp.outbox.SmtpMailGateway;
-import dev.bookpost.smtp.outbox.SmtpOptions;
-import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
+import dev.bookpost.domain.outbox.providers.Provider;
+import dev.bookpost.domain.outbox.providers.ProviderMatch;
+import dev.bookpost.domain.outbox.providers.ProviderUrl;
+import dev.bookpost.smtp.outbox.client.Relay;
+import dev.bookpost.smtp.outbox.client.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
+import dev.bookpost.smtp.outbox.client.SmtpProviders;
 import dev.bookpost.tests.http.LogRecorder;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
@@ -150,7 +150,7 @@ class TrackingHeadersTest {
     void a_header_without_room_for_the_tag_is_sent_as_it_is_with_one_warning(String name, String own) {
         use(name);
         Mail email = withHeaders(provider.header() + ": " + own + "\n");
-        try (LogRecorder log = new LogRecorder("dev.bookpost.smtp.outbox.TrackingHeaders")) {
+        try (LogRecorder log = new LogRecorder("dev.bookpost.smtp.outbox.client.TrackingHeaders")) {
             assertThat(provider.valuesIn(send(provider.url(), email, email))).containsExactly(own.replace("\n", ""));
             assertThat(log.messages())
                     .singleElement()

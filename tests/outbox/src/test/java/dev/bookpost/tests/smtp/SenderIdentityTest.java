@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.smtp.outbox.DkimKey;
-import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.domain.outbox.contents.TrackingCode;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
+import dev.bookpost.smtp.outbox.mime.DkimKey;
 import dev.bookpost.tests.outbox.OutboxFixture;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;

@@ -2,18 +2,18 @@ package dev.bookpost.tests.smtp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.DispatcherClock;
-import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.dispatch.DispatcherClock;
+import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.MailRules;
-import dev.bookpost.domain.outbox.RetryPolicy;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
-import dev.bookpost.smtp.outbox.ClockedGateway;
-import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.domain.outbox.rules.MailRules;
+import dev.bookpost.domain.outbox.rules.RetryPolicy;
+import dev.bookpost.smtp.outbox.client.ClockedGateway;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.outbox.OutboxFixture;
 import java.time.Duration;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
+import dev.bookpost.domain.outbox.providers.ComposedEmails;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.smtp.outbox.ApplicationComposer;
-import dev.bookpost.smtp.outbox.SmtpOptions;
-import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
-import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.smtp.outbox.client.SmtpOptions;
+import dev.bookpost.smtp.outbox.client.SmtpProviders;
+import dev.bookpost.smtp.outbox.mime.ApplicationComposer;
 import dev.bookpost.tests.library.HostApplication;
+import dev.bookpost.tests.outbox.FakeGateway;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.internet.MimeBodyPart;

@@ -2,12 +2,12 @@ package dev.bookpost.tests.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.OutboxTransactions;
-import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.contents.NewMail;
+import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.store.OutboxRepository;
+import dev.bookpost.domain.outbox.store.OutboxTransactions;
 import dev.bookpost.testkit.InMemoryOutbox;
-import dev.bookpost.testkit.OutboxContract;
+import dev.bookpost.tests.outbox.OutboxContract;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

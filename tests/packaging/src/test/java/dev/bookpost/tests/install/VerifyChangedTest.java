@@ -63,7 +63,7 @@ class VerifyChangedTest {
     @ParameterizedTest
     @CsvSource({
         "library/spring-boot-starter/src/main/java/A.java, tests/starter, tests/booking",
-        "adapters-providers/src/main/java/dev/bookpost/providers/outbox/internal/SesEvents.java, tests/outbox, tests/upgrade",
+        "adapters-providers/src/main/java/dev/bookpost/providers/outbox/events/SesEvents.java, tests/outbox, tests/upgrade",
         "tests/stores/src/test/java/ATest.java, tests/stores, tests/outbox",
         "tests/outbox-fixtures/src/test/java/A.java, tests/stores, tests/booking",
         "library/examples/jdbc/src/main/java/A.java, tests/packaging, tests/outbox"

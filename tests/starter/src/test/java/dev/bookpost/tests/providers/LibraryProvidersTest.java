@@ -8,7 +8,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;

@@ -3,7 +3,7 @@ package dev.bookpost.tests.schema;
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.db.schema.internal.MigrationFolder;
+import dev.bookpost.db.schema.MigrationFolder;
 import dev.bookpost.tests.install.Shell;
 import dev.bookpost.tests.jdbc.Jdbc;
 import java.io.IOException;

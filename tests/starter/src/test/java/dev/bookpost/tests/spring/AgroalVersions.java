@@ -13,14 +13,14 @@ import org.jspecify.annotations.NullMarked;
 
 /** Opens pools of the Agroal versions that the build copies to {@code target/lib-agroal}, each in a class loader of its own. */
 @NullMarked
-final class AgroalVersions {
+public final class AgroalVersions {
 
     private static final Map<String, ClassLoader> LOADERS = new ConcurrentHashMap<>();
 
     private AgroalVersions() {}
 
     /** Takes the settings of Agroal's {@code AgroalPropertiesReader}. */
-    static DataSource open(String version, Map<String, String> settings) {
+    public static DataSource open(String version, Map<String, String> settings) {
         ClassLoader loader = LOADERS.computeIfAbsent(version, VersionLoader::new);
         Thread thread = Thread.currentThread();
         ClassLoader previous = thread.getContextClassLoader();

@@ -43,8 +43,8 @@ public abstract class SpringHost extends HostApplication {
     public static class Application {}
 
     private final List<AutoCloseable> opened = new ArrayList<>();
-    protected ConfigurableApplicationContext context;
-    protected boolean usesMailProperties = true;
+    public ConfigurableApplicationContext context;
+    public boolean usesMailProperties = true;
 
     @AfterEach
     void closeApplications() throws Exception {
@@ -54,12 +54,12 @@ public abstract class SpringHost extends HostApplication {
         opened.clear();
     }
 
-    protected <T extends AutoCloseable> T closeLater(T resource) {
+    public <T extends AutoCloseable> T closeLater(T resource) {
         opened.add(resource);
         return resource;
     }
 
-    HikariDataSource pool(String url, int connections) {
+    public HikariDataSource pool(String url, int connections) {
         HikariDataSource dataSource = closeLater(new HikariDataSource());
         dataSource.setJdbcUrl(url);
         dataSource.setMaximumPoolSize(connections);
@@ -67,12 +67,12 @@ public abstract class SpringHost extends HostApplication {
         return dataSource;
     }
 
-    protected JavaMailSender start(String... properties) {
+    public JavaMailSender start(String... properties) {
         start(pool, beans -> {}, properties);
         return context.getBean(JavaMailSender.class);
     }
 
-    protected void start(DataSource dataSource, Consumer<GenericApplicationContext> beans, String... properties) {
+    public void start(DataSource dataSource, Consumer<GenericApplicationContext> beans, String... properties) {
         SpringApplication application = new SpringApplication(Application.class);
         application.setWebApplicationType(WebApplicationType.NONE);
         application.setBannerMode(Banner.Mode.OFF);
@@ -94,7 +94,7 @@ public abstract class SpringHost extends HostApplication {
     }
 
     /** Returns the outbox's health once its read has ended, which a slow machine may not manage within one check. */
-    static Health awaitHealth(ApplicationContext application) {
+    public static Health awaitHealth(ApplicationContext application) {
         HealthIndicator indicator = application.getBean("mailOutboxHealthIndicator", HealthIndicator.class);
         AtomicReference<Health> health = new AtomicReference<>();
         Eventually.until(() ->
@@ -102,7 +102,7 @@ public abstract class SpringHost extends HostApplication {
         return health.get();
     }
 
-    protected static SimpleMailMessage message(String... recipients) {
+    public static SimpleMailMessage message(String... recipients) {
         SimpleMailMessage message = new SimpleMailMessage();
         message.setFrom("Shop <sales@shop.example>");
         message.setTo(recipients);
@@ -111,7 +111,7 @@ public abstract class SpringHost extends HostApplication {
         return message;
     }
 
-    protected List<MockProvider.Accepted> awaitAccepted(int emails) {
+    public List<MockProvider.Accepted> awaitAccepted(int emails) {
         Eventually.until(() -> provider.accepted.size() >= emails);
         return provider.accepted;
     }

@@ -2,22 +2,22 @@ package dev.bookpost.tests.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.TestAlerts;
-import dev.bookpost.domain.outbox.AlertRepository;
-import dev.bookpost.domain.outbox.DispatcherReport;
+import dev.bookpost.application.outbox.dispatch.TestAlerts;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.WaitRepository.Wait;
-import dev.bookpost.domain.outbox.internal.health.DelayRule;
+import dev.bookpost.domain.outbox.health.AlertRepository;
+import dev.bookpost.domain.outbox.health.DelayRule;
+import dev.bookpost.domain.outbox.health.DispatcherReport;
+import dev.bookpost.domain.outbox.store.WaitRepository.Wait;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.TestOutboxes;
-import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.operations.SubjectSearchContract;
+import dev.bookpost.tests.outbox.OutboxContract;
 import dev.bookpost.tests.store.StoreActions;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -2,16 +2,16 @@ package dev.bookpost.tests.bounces;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
-import dev.bookpost.testkit.OutboxContract;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.BounceRepository;
+import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.tests.operations.ErasureContract;
+import dev.bookpost.tests.outbox.OutboxContract;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

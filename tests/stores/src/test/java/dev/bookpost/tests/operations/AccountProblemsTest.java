@@ -2,7 +2,7 @@ package dev.bookpost.tests.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.TestAlerts;
+import dev.bookpost.application.outbox.dispatch.TestAlerts;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;

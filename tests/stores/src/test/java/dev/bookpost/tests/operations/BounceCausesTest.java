@@ -2,8 +2,8 @@ package dev.bookpost.tests.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.internal.console.BounceSources;
-import dev.bookpost.domain.outbox.internal.providers.Provider;
+import dev.bookpost.application.outbox.console.BounceSources;
+import dev.bookpost.domain.outbox.providers.Provider;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;

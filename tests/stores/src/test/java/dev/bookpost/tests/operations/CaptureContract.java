@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.Page;
-import dev.bookpost.domain.outbox.CaptureRepository;
-import dev.bookpost.domain.outbox.CaptureRepository.NewCapture;
 import dev.bookpost.domain.outbox.CapturedEmail;
 import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.capture.CaptureRepository;
+import dev.bookpost.domain.outbox.capture.CaptureRepository.NewCapture;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.TestOutboxes;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
-import dev.bookpost.persistence.outbox.internal.KeyRanges;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.persistence.outbox.sql.KeyRanges;
 import dev.bookpost.tests.store.StoreFixture;
 import java.util.UUID;
 import java.util.stream.Stream;

@@ -3,15 +3,15 @@ package dev.bookpost.tests.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.smtp.outbox.internal.mime.StoredMessage;
+import dev.bookpost.smtp.outbox.mime.StoredMessage;
 import jakarta.mail.internet.MimeMessage;
 import java.time.Duration;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.tests.outbox.FakeGateway;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;

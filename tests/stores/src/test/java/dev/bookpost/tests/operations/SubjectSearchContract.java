@@ -3,7 +3,7 @@ package dev.bookpost.tests.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.internal.operations.Tab;
+import dev.bookpost.application.outbox.operations.Tab;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.tests.alerts.FloodContract;

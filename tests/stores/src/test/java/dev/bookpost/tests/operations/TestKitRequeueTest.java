@@ -2,8 +2,8 @@ package dev.bookpost.tests.operations;
 
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.testkit.InMemoryMailOutbox;
+import dev.bookpost.tests.outbox.FakeGateway;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

@@ -2,15 +2,15 @@ package dev.bookpost.tests.resend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.internal.operations.BulkCursor;
-import dev.bookpost.application.outbox.internal.resend.CopyRequest;
+import dev.bookpost.application.outbox.operations.BulkCursor;
+import dev.bookpost.application.outbox.resend.CopyRequest;
 import dev.bookpost.domain.outbox.ActionResult;
-import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OperatorRepository;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.search.EmailQuery;
+import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;

@@ -3,13 +3,13 @@ package dev.bookpost.tests.resend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
-import dev.bookpost.db.schema.internal.PrefixedMigrations;
+import dev.bookpost.application.outbox.writes.ContentKeeper;
+import dev.bookpost.db.schema.PrefixedMigrations;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.ResendResult.Outcome;

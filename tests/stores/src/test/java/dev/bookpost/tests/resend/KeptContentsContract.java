@@ -2,16 +2,16 @@ package dev.bookpost.tests.resend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.internal.resend.KeptRetention;
+import dev.bookpost.application.outbox.resend.KeptRetention;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
+import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.ResendResult;
 import dev.bookpost.outbox.ResendResult.Outcome;
-import dev.bookpost.smtp.outbox.internal.mime.StoredMessage;
+import dev.bookpost.smtp.outbox.mime.StoredMessage;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.jdbc.Jdbc;

@@ -2,10 +2,10 @@ package dev.bookpost.tests.resend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.internal.resend.KeptRetention;
+import dev.bookpost.application.outbox.resend.KeptRetention;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.OutboxStore;
-import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
+import dev.bookpost.domain.outbox.resend.KeepPolicy;
+import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Eventually;

@@ -2,11 +2,11 @@ package dev.bookpost.tests.resend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.internal.resend.KeptRetention;
+import dev.bookpost.application.outbox.resend.KeptRetention;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
-import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.resend.LossModel.Email;

@@ -2,15 +2,15 @@ package dev.bookpost.tests.resend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.internal.operations.BulkCursor;
-import dev.bookpost.application.outbox.internal.resend.LossFilter;
-import dev.bookpost.application.outbox.internal.resend.LossSelection;
+import dev.bookpost.application.outbox.operations.BulkCursor;
+import dev.bookpost.application.outbox.resend.LossFilter;
+import dev.bookpost.application.outbox.resend.LossSelection;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.DispatcherReport;
-import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
-import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.health.DispatcherReport;
+import dev.bookpost.domain.outbox.resend.ResendRefusal;
+import dev.bookpost.domain.outbox.search.EmailQuery;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;

@@ -8,7 +8,7 @@ import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.bounces.DeliveryReports;

@@ -2,14 +2,14 @@ package dev.bookpost.tests.resend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.internal.operations.EmailStatus;
-import dev.bookpost.application.outbox.internal.operations.Operations;
-import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.operations.EmailStatus;
+import dev.bookpost.application.outbox.operations.Operations;
+import dev.bookpost.application.outbox.operations.Operator;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.http.outbox.internal.visit.Outcome;
-import dev.bookpost.http.outbox.internal.visit.Words;
+import dev.bookpost.http.outbox.console.visit.Outcome;
+import dev.bookpost.http.outbox.console.visit.Words;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.operations.ConsoleClient;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.bookpost.tests.restore;
 
-import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.application.outbox.dispatch.Dispatcher;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.jdbc.Sql;

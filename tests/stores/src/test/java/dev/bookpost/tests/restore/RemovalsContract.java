@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.tests.http.LogRecorder;
 import java.util.List;

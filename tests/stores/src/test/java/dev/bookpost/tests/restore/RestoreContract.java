@@ -5,34 +5,34 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import dev.bookpost.application.outbox.Dispatcher;
-import dev.bookpost.application.outbox.internal.restore.CheckedTransactions;
-import dev.bookpost.application.outbox.internal.restore.RestoreCheck;
+import dev.bookpost.application.outbox.dispatch.Dispatcher;
+import dev.bookpost.application.outbox.restore.CheckedTransactions;
+import dev.bookpost.application.outbox.restore.RestoreCheck;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BulkResult;
-import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.internal.health.HeartbeatReply;
-import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
-import dev.bookpost.domain.outbox.internal.restore.RestoreSigns;
-import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.health.DispatcherReport;
+import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.restore.RestoreSigns;
+import dev.bookpost.domain.outbox.rules.RequeueRule;
+import dev.bookpost.domain.outbox.store.OutboxRepository;
+import dev.bookpost.domain.outbox.store.OutboxTransactions;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxEvent;
 import dev.bookpost.outbox.OutboxStoreException;
-import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.outbox.OutboxContract;
 import dev.bookpost.tests.resend.LossConsole;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -348,7 +348,7 @@ public abstract class RestoreContract extends RestoreFixture {
     void a_sender_without_a_channel_logs_the_alert() {
         queue("old");
         tables.markRestored();
-        try (LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.internal.alerts.RestoreAlert");
+        try (LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.alerts.RestoreAlert");
                 JdbcMailOutbox sender = process().build()) {
             sender.start();
 

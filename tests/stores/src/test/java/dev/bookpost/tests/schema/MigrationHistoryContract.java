@@ -3,7 +3,7 @@ package dev.bookpost.tests.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.db.schema.internal.MigrationFolder;
+import dev.bookpost.db.schema.MigrationFolder;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.jdbc.Jdbc;
 import java.sql.Connection;

@@ -3,13 +3,13 @@ package dev.bookpost.tests.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailRules;
-import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.rules.MailRules;
+import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
-import dev.bookpost.persistence.outbox.ClaimCursor;
-import dev.bookpost.persistence.outbox.JooqOutboxRepository;
+import dev.bookpost.persistence.outbox.postgres.ClaimCursor;
+import dev.bookpost.persistence.outbox.postgres.JooqOutboxRepository;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.jdbc.Sql;
 import java.sql.Connection;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OutboxStore;
-import dev.bookpost.testkit.OutboxContract;
+import dev.bookpost.domain.outbox.store.OutboxStore;
+import dev.bookpost.tests.outbox.OutboxContract;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;

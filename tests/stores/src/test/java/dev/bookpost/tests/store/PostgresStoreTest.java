@@ -2,7 +2,7 @@ package dev.bookpost.tests.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.db.schema.internal.MigrationFolder;
+import dev.bookpost.db.schema.MigrationFolder;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.blame.OutageContract;

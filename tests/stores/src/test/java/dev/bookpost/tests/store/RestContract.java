@@ -2,14 +2,14 @@ package dev.bookpost.tests.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.health.DispatcherReport;
+import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.outbox.OutboxMetrics;
 import dev.bookpost.tests.Eventually;
 import io.micrometer.core.instrument.Gauge;

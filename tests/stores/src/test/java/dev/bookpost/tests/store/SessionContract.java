@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.health.DispatcherReport;
+import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;

@@ -25,13 +25,13 @@ import org.subethamail.smtp.server.Session;
 /** A mail server that offers STARTTLS and AUTH, and records what each recipient gets. */
 public final class RecordingServer implements AutoCloseable {
 
-    static final String PASSWORD = "changeit";
+    public static final String PASSWORD = "changeit";
 
     /** @param message without what may differ between two sends; only its start if it is large */
     public record Delivery(String sender, String recipient, boolean encrypted, String login, String message) {}
 
     public final List<Delivery> deliveries = new CopyOnWriteArrayList<>();
-    final Path keyStore;
+    public final Path keyStore;
     private final SMTPServer server;
 
     public RecordingServer(Path folder) throws IOException, InterruptedException, GeneralSecurityException {

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.bookpost.application.outbox.Dispatcher;
-import dev.bookpost.application.outbox.DispatcherClock;
-import dev.bookpost.application.outbox.internal.OutboxRuntime;
+import dev.bookpost.application.outbox.dispatch.Dispatcher;
+import dev.bookpost.application.outbox.dispatch.DispatcherClock;
+import dev.bookpost.application.outbox.runtime.OutboxRuntime;
 import org.junit.jupiter.api.Test;
 
 /** A host that assembled its own dispatcher would miss the runtime's logs, health checks and housekeeping. */

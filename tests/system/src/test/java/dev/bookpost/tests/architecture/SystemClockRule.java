@@ -25,9 +25,9 @@ public final class SystemClockRule {
             "dev.bookpost.outbox.MailOutboxBuilder\\..*",
             "dev.bookpost.spring.MailOutboxAutoConfiguration\\..*",
             // Its released constructors take no clock.
-            "dev.bookpost.application.outbox.Dispatcher.<init>.*",
+            "dev.bookpost.application.outbox.dispatch.Dispatcher.<init>.*",
             // Version 7 UUIDs contain the real time by definition, and are compared with the database's clock.
-            "dev.bookpost.persistence.outbox.internal.mysql.RowIds.next.*"));
+            "dev.bookpost.persistence.outbox.mysql.RowIds.next.*"));
 
     /** It covers method references as well as calls. */
     public static final ArchRule RULE = noClasses()

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
-import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.http.pages.InboxPages;
+import dev.bookpost.domain.studio.hours.OpeningHours;
+import dev.bookpost.http.studio.pages.demo.InboxPages;
 import dev.bookpost.tests.Chromium;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;

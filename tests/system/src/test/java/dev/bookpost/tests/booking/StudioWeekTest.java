@@ -2,7 +2,7 @@ package dev.bookpost.tests.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.domain.studio.hours.OpeningHours;
 import dev.bookpost.tests.Chromium;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;

@@ -3,7 +3,7 @@ package dev.bookpost.tests.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.TestDemo;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.tests.Chromium;
 import dev.bookpost.tests.Eventually;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.bookpost.tests.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.booking.OpeningHours;
-import dev.bookpost.domain.text.Texts;
-import dev.bookpost.domain.text.Times;
+import dev.bookpost.domain.studio.hours.OpeningHours;
+import dev.bookpost.domain.studio.text.Texts;
+import dev.bookpost.domain.studio.text.Times;
 import dev.bookpost.tests.Chromium;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;

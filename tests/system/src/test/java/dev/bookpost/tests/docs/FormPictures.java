@@ -1,8 +1,8 @@
 package dev.bookpost.tests.docs;
 
-import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.studio.member.Member;
+import dev.bookpost.domain.studio.text.Texts;
+import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.tests.Chromium;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.member.EmptyInstallation;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
-import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import dev.bookpost.persistence.studio.Database;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.booking.RushRace;

@@ -2,7 +2,7 @@ package dev.bookpost.tests.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.tests.Chromium;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;

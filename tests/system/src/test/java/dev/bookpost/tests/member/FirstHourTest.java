@@ -3,8 +3,8 @@ package dev.bookpost.tests.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Inbox.CaughtMail;
-import dev.bookpost.domain.booking.OpeningHours;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.studio.hours.OpeningHours;
+import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.tests.Chromium;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.outbox.internal.Running;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.application.outbox.runtime.Running;
+import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.JdkConsoleHandler;
 import dev.bookpost.outbox.OutboxConsole;
@@ -127,7 +127,7 @@ class SupportJobsBrowserTest {
         outbox.sendDue();
         provider.answer("RCPT", "550 5.1.1 Unknown user " + "x".repeat(150));
         send(1, "bob@corp.example", "Reset your password");
-        LogRecorder log = running.add(new LogRecorder("dev.bookpost.application.outbox.internal.GivenUpLog"));
+        LogRecorder log = running.add(new LogRecorder("dev.bookpost.application.outbox.runtime.GivenUpLog"));
         outbox.sendDue();
 
         Chromium browser = new Chromium(390, true).openUrl(home + "?language=" + language);

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.internal.replies.BounceDetails;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.health.DispatcherReport;
+import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.outbox.JdkConsoleHandler;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Chromium;
@@ -89,7 +89,7 @@ class IncidentBrowserTest extends StoreFixture {
     private void addToScript(String code) throws IOException {
         byte[] script;
         try (InputStream own =
-                OutboxConsole.class.getResourceAsStream("/dev/bookpost/http/outbox/internal/assets/bulk.js")) {
+                OutboxConsole.class.getResourceAsStream("/dev/bookpost/http/outbox/console/assets/bulk.js")) {
             script = (new String(own.readAllBytes(), UTF_8) + code).getBytes(UTF_8);
         }
         server.createContext("/outbox/assets/bulk.js", exchange -> {

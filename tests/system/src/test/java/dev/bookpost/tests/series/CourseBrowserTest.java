@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.tests.Chromium;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.booking.MovableClock;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.tests.Chromium;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;

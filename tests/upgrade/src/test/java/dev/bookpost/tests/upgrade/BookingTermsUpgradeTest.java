@@ -3,13 +3,13 @@ package dev.bookpost.tests.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.booking.Reminders;
-import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.studio.booking.Reminders;
+import dev.bookpost.application.studio.facts.BookingFacts;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.db.Migrations;
-import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.persistence.Database;
+import dev.bookpost.domain.studio.Transactions;
+import dev.bookpost.domain.studio.booking.Booking;
+import dev.bookpost.persistence.studio.Database;
 import dev.bookpost.tests.jdbc.Sql;
 import java.time.Clock;
 import java.time.Instant;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.booking.internal.Untold;
+import dev.bookpost.application.studio.news.Untold;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.db.Migrations;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.studio.internal.CallRepository.Topic;
-import dev.bookpost.persistence.Database;
+import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
+import dev.bookpost.domain.studio.notice.CallRepository.Topic;
+import dev.bookpost.persistence.studio.Database;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;

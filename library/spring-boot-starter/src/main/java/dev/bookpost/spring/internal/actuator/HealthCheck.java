@@ -2,7 +2,7 @@ package dev.bookpost.spring.internal.actuator;
 
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.Stats;
-import dev.bookpost.domain.outbox.internal.runtime.BackgroundRead;
+import dev.bookpost.domain.outbox.runtime.BackgroundRead;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.spring.internal.config.Switch;

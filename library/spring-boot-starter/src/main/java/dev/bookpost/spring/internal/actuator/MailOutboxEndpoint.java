@@ -2,20 +2,20 @@ package dev.bookpost.spring.internal.actuator;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.outbox.internal.operations.OperatorFilter;
-import dev.bookpost.application.outbox.internal.operations.StaleCountException;
+import dev.bookpost.application.outbox.operations.OperatorFilter;
+import dev.bookpost.application.outbox.operations.StaleCountException;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.Delivery;
-import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
+import dev.bookpost.domain.outbox.replies.QuotedLinks;
+import dev.bookpost.domain.outbox.search.EmailQuery;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxActions;

@@ -3,7 +3,7 @@ package dev.bookpost.spring.internal.actuator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.outbox.internal.operations.OperatorFilter;
+import dev.bookpost.application.outbox.operations.OperatorFilter;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxActions;

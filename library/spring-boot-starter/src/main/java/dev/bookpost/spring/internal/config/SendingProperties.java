@@ -9,7 +9,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.smtp.outbox.OAuthTokens;
-import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.client.Relay;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;

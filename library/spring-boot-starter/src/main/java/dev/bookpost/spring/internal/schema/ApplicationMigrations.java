@@ -1,6 +1,6 @@
 package dev.bookpost.spring.internal.schema;
 
-import dev.bookpost.persistence.jdbc.internal.SessionProbe;
+import dev.bookpost.persistence.jdbc.SessionProbe;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bookpost.spring.internal.schema;
 
-import dev.bookpost.db.schema.internal.PrefixedMigrations;
+import dev.bookpost.db.schema.PrefixedMigrations;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

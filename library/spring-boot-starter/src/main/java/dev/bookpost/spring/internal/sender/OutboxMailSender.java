@@ -2,7 +2,7 @@ package dev.bookpost.spring.internal.sender;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.smtp.outbox.internal.mime.AddressGroups;
+import dev.bookpost.smtp.outbox.mime.AddressGroups;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;

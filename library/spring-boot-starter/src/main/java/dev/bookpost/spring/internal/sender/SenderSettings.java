@@ -3,7 +3,7 @@ package dev.bookpost.spring.internal.sender;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.internal.providers.Loopback;
+import dev.bookpost.domain.outbox.providers.Loopback;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.smtp.outbox.OAuthTokens;
 import dev.bookpost.spring.internal.config.OutboxSetupException;

@@ -2,8 +2,8 @@ package dev.bookpost.spring.internal.transaction;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.bookpost.persistence.jdbc.internal.OwnConnections.Work;
-import dev.bookpost.persistence.jdbc.internal.SessionProbe;
+import dev.bookpost.persistence.jdbc.OwnConnections.Work;
+import dev.bookpost.persistence.jdbc.SessionProbe;
 import jakarta.persistence.EntityTransaction;
 import java.lang.reflect.Method;
 import java.sql.Connection;

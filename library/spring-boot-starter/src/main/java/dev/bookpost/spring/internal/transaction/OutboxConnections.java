@@ -1,8 +1,8 @@
 package dev.bookpost.spring.internal.transaction;
 
-import dev.bookpost.persistence.jdbc.internal.OwnConnections;
-import dev.bookpost.persistence.jdbc.internal.ReadOnlyConnections;
-import dev.bookpost.persistence.jdbc.internal.SessionProbe;
+import dev.bookpost.persistence.jdbc.OwnConnections;
+import dev.bookpost.persistence.jdbc.ReadOnlyConnections;
+import dev.bookpost.persistence.jdbc.SessionProbe;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
 import java.sql.Connection;
 import java.sql.SQLException;

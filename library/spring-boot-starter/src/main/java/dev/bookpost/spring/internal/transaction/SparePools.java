@@ -1,7 +1,7 @@
 package dev.bookpost.spring.internal.transaction;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.persistence.jdbc.internal.OwnConnections;
+import dev.bookpost.persistence.jdbc.OwnConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

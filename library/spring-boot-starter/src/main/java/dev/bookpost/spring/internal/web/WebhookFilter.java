@@ -1,6 +1,6 @@
 package dev.bookpost.spring.internal.web;
 
-import dev.bookpost.domain.outbox.internal.providers.Provider;
+import dev.bookpost.domain.outbox.providers.Provider;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;

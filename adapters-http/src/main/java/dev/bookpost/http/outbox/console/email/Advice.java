@@ -1,0 +1,94 @@
+package dev.bookpost.http.outbox.console.email;
+
+import dev.bookpost.application.outbox.operations.EmailStatus;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.bounces.SuppressedAddress;
+import dev.bookpost.domain.outbox.health.LossCause;
+import dev.bookpost.http.outbox.console.visit.CauseAdvice;
+import dev.bookpost.http.outbox.console.visit.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a support agent what to do about one email.
+ *
+ * @param suppression that of the email's recipient, or null
+ * @param hasContents whether the console could send it again
+ *
+ */
+record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppression, boolean hasContents) {
+
+    /** Returns the next steps in order, or none if the email is queued or was ended on purpose. */
+    List<String> lines() {
+        if (email.loss().isRepaired()) {
+            return List.of(words.text("advice.resent"));
+        }
+        List<String> lines = new ArrayList<>();
+        if (email.loss().dismissedAt() != null) {
+            lines.add(words.text("advice.dismissed"));
+        }
+        keyForOutcome().map(words::text).ifPresent(lines::add);
+        keyForPossibleArrival().map(words::text).ifPresent(lines::add);
+        if (email.loss().isOpen() && email.mail().finishedAt() != null && !hasContents) {
+            lines.add(words.text("advice.noContents"));
+        }
+
+        if (suppression != null) {
+            lines.add(words.text(
+                    "advice.suppressed",
+                    words.dayAndClock(suppression.row().suppressedAt()),
+                    words.whySuppressed(suppression)));
+        }
+        if (email.loss().isListed() || (suppression != null && suppression.isListed())) {
+            lines.add(words.text("advice.listed"));
+        }
+        return lines;
+    }
+
+    private Optional<String> keyForPossibleArrival() {
+        if (email.hasBouncedSinceBackup()) {
+            return Optional.of("advice.restored.bounced");
+        }
+        if (!email.mayHaveArrived()) {
+            return Optional.empty();
+        }
+        if (email.loss().endedBeforeRestore() && !email.mail().uncertain()) {
+            return Optional.of("advice.beforeRestore");
+        }
+        return email.mail().state() == MailState.DEAD
+                ? Optional.of(email.isSetAside() ? "advice.restored" : "advice.uncertain")
+                : Optional.empty();
+    }
+
+    private Optional<String> keyForOutcome() {
+        LossCause cause = email.cause();
+        return switch (email.mail().state()) {
+            case DEAD ->
+                email.isSetAside()
+                        ? Optional.ofNullable(cause).map(CauseAdvice::keyFor)
+                        : Optional.of(
+                                Words.keyOfDeath(List.of(email.mail())).equals("reason.NO_SUCH_ADDRESS")
+                                        ? "advice.HARD"
+                                        : "advice.dead");
+            case EXPIRED -> Optional.of("advice.expired");
+            case SENT -> cause == null ? keyForAccepted() : Optional.of(CauseAdvice.keyFor(cause));
+            case DISCARDED ->
+                email.mail().reason() == Reason.SUPPRESSED
+                        ? Optional.of(suppression == null ? "advice.unblocked" : "advice.SUPPRESSED")
+                        : Optional.empty();
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<String> keyForAccepted() {
+        if (email.mail().bounce() != null) {
+            return Optional.of("advice.complaint");
+        }
+        return email.wasCaptured()
+                ? Optional.empty()
+                : Optional.of(email.deliveredAt() == null ? "advice.sent" : "advice.delivered");
+    }
+}

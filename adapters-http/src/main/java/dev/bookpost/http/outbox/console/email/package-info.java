@@ -1,0 +1,5 @@
+/** The page of one email. */
+@NullMarked
+package dev.bookpost.http.outbox.console.email;
+
+import org.jspecify.annotations.NullMarked;

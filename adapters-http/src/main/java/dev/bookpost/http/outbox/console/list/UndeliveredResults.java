@@ -1,0 +1,59 @@
+package dev.bookpost.http.outbox.console.list;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.application.outbox.resend.LossFilter;
+import dev.bookpost.domain.outbox.health.LossCause;
+import dev.bookpost.domain.outbox.health.Overview;
+import dev.bookpost.domain.outbox.search.EmailQuery;
+import dev.bookpost.http.outbox.console.visit.LossSearch;
+import dev.bookpost.http.outbox.console.visit.Visit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * The open losses that a search finds. Every condition is applied before the list is cut short.
+ *
+ * @param ids newest first
+ * @param causes the commonest first
+ */
+record UndeliveredResults(List<UUID> ids, List<LossCause> causes, boolean isCut) {
+
+    static final UndeliveredResults NONE = new UndeliveredResults(List.of(), List.of(), false);
+
+    static UndeliveredResults find(Visit visit, EmailQuery query, LossFilter filter, int limit) {
+        List<UUID> ids = new ArrayList<>();
+        Map<LossCause, Integer> counts = new LinkedHashMap<>();
+        boolean isCut = LossSearch.undelivered(visit, query, filter)
+                .list(
+                        visit.operations(),
+                        limit,
+                        batch -> batch.forEach(each -> {
+                            ids.add(each.email().id());
+                            counts.merge(requireNonNull(each.status().loss()).cause(), 1, Integer::sum);
+                        }));
+        return new UndeliveredResults(
+                ids,
+                counts.entrySet().stream()
+                        .sorted(Map.Entry.<LossCause, Integer>comparingByValue().reversed())
+                        .map(Map.Entry::getKey)
+                        .toList(),
+                isCut);
+    }
+
+    /** Returns the results of a list, with all the causes that its search could be filtered by. */
+    static UndeliveredResults forList(Visit visit, EmailQuery query) {
+        LossFilter filter = LossSearch.filterOf(visit);
+        UndeliveredResults found = find(visit, query, filter, Overview.MOST_COUNTED);
+        return filter.cause() == null
+                ? found
+                : new UndeliveredResults(
+                        found.ids(),
+                        find(visit, query, LossFilter.ANY, Overview.MOST_COUNTED)
+                                .causes(),
+                        found.isCut());
+    }
+}

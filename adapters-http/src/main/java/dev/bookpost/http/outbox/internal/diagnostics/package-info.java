@@ -1,5 +1,0 @@
-/** The pages that send a test email or a test alert. */
-@NullMarked
-package dev.bookpost.http.outbox.internal.diagnostics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The list of emails, and its export. */
-@NullMarked
-package dev.bookpost.http.outbox.internal.list;
-
-import org.jspecify.annotations.NullMarked;

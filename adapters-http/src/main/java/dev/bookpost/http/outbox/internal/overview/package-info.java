@@ -1,5 +1,0 @@
-/** The Overview page: whether emails are being sent, and what was lost. Start at {@code OverviewPage}. */
-@NullMarked
-package dev.bookpost.http.outbox.internal.overview;
-
-import org.jspecify.annotations.NullMarked;

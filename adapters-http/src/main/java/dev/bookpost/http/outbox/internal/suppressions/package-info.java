@@ -1,5 +1,0 @@
-/** The pages that list and unblock suppressed addresses. */
-@NullMarked
-package dev.bookpost.http.outbox.internal.suppressions;
-
-import org.jspecify.annotations.NullMarked;

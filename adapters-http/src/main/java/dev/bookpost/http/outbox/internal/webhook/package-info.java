@@ -1,5 +1,0 @@
-/** Posts alerts to a webhook. It is not part of the console. Start at {@code AlertWebhook}. */
-@NullMarked
-package dev.bookpost.http.outbox.internal.webhook;
-
-import org.jspecify.annotations.NullMarked;

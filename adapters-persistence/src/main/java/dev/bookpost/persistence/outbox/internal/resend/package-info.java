@@ -1,2 +1,0 @@
-/** The SQL for kept contents, copies and open losses that all databases share. Start at {@code SqlResendRepository} and {@code SqlLossRepository}. */
-package dev.bookpost.persistence.outbox.internal.resend;

@@ -1,0 +1,91 @@
+package dev.bookpost.persistence.outbox.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.bookpost.persistence.jdbc.SessionProbe;
+import dev.bookpost.persistence.outbox.sql.Savepoints;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps text that the database's encoding cannot hold from aborting a transaction, such as that of the application that enqueues it. */
+@NullMarked
+final class DatabaseEncoding {
+
+    private static final String UNTRANSLATABLE_CHARACTER = "22P05";
+    private static final Pattern REPORTED_BYTES = Pattern.compile("0x[0-9a-f]{2}( 0x[0-9a-f]{2}){1,3}");
+
+    /** A write on the application's connection. */
+    interface Write<T> {
+        T run() throws SQLException;
+    }
+
+    private volatile @Nullable String name;
+
+    /** Runs the write. In a UTF-8 database that is all, and in any other it gets a savepoint. */
+    <T> T write(Connection connection, Write<T> write) throws SQLException {
+        String encoding = name(connection);
+        SessionProbe session = new SessionProbe(connection);
+        if (encoding.equals("UTF8") || !session.isInTransaction()) {
+            return write.run();
+        }
+        session.executeSavepointCommand("savepoint bookpost_encoding");
+        try {
+            T result = write.run();
+            session.executeSavepointCommand("release savepoint bookpost_encoding");
+            return result;
+        } catch (SQLException e) {
+            if (!UNTRANSLATABLE_CHARACTER.equals(e.getSQLState())) {
+                throw e;
+            }
+            session.executeSavepointCommand("rollback to savepoint bookpost_encoding");
+            throw new IllegalArgumentException(
+                    "The email has characters that the database's encoding, " + encoding + ", cannot hold" + example(e)
+                            + ". Remove them, or use a UTF8 database",
+                    e);
+        }
+    }
+
+    /** Returns a line of text as it is if the database can hold it, and otherwise in ASCII. It needs an open transaction. */
+    static @Nullable String storable(DSLContext db, @Nullable String text) {
+        if (text == null) {
+            return null;
+        }
+        String ascii = text.replaceAll("[^ -~]", "?");
+        return ascii.equals(text)
+                        || Savepoints.attempt(db, () -> db.fetchValue(DSL.val(text)))
+                                .isEmpty()
+                ? text
+                : ascii;
+    }
+
+    /** PostgreSQL reports the first such character as bytes of UTF-8. */
+    private static String example(SQLException error) {
+        Matcher bytes = REPORTED_BYTES.matcher(String.valueOf(error.getMessage()));
+        return bytes.find()
+                ? ", such as "
+                        + new String(HexFormat.ofDelimiter(" ").withPrefix("0x").parseHex(bytes.group()), UTF_8)
+                : "";
+    }
+
+    private String name(Connection connection) throws SQLException {
+        String known = name;
+        if (known == null) {
+            try (Statement statement = connection.createStatement();
+                    ResultSet result = statement.executeQuery("show server_encoding")) {
+                result.next();
+                known = result.getString(1);
+                name = known;
+            }
+        }
+        return known;
+    }
+}

@@ -1,0 +1,2 @@
+/** Stores API tokens in PostgreSQL. */
+package dev.bookpost.persistence.studio;

@@ -1,5 +1,0 @@
-/** Stores API tokens in PostgreSQL. */
-@NullMarked
-package dev.bookpost.persistence.token.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+package dev.bookpost.smtp.outbox.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Base64;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The SMTP server that takes our mails.
+ *
+ * @param host its certificate must be for this name or address
+ * @param user null: the relay asks for no password
+ */
+public record Relay(String host, int port, Security security, String user, String password) {
+
+    public enum Security {
+        NONE,
+        /** Encrypted by a command. If the relay does not take it, nothing is sent. */
+        STARTTLS,
+        /** Encrypted from the first byte. */
+        TLS
+    }
+
+    /** Tries one address after another. Each gets its share of the time, and one is left for what follows. */
+    SmtpSocket connect(long endNanos) throws IOException {
+        InetAddress[] addresses = lookUp(endNanos);
+        long share = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime()) / (addresses.length + 1);
+        IOException failure = null;
+        for (InetAddress address : addresses) {
+            // Without a name the mail client would ask for one in reverse, and look for that in the certificate.
+            InetAddress named = InetAddress.getByAddress(host, address.getAddress());
+            SmtpSocket socket = new SmtpSocket();
+            try {
+                socket.connect(new InetSocketAddress(named, port), (int) Math.max(share, 1));
+                socket.setTcpNoDelay(true); // else each mail of more than 8 kB waits 40 ms for an acknowledgement
+                return socket;
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        throw failure;
+    }
+
+    /** The system's look-up cannot be ended, only left behind. */
+    private InetAddress[] lookUp(long endNanos) throws IOException {
+        FutureTask<InetAddress[]> lookUp = new FutureTask<>(() -> InetAddress.getAllByName(host));
+        Thread.ofPlatform().daemon().name("relay-look-up").start(lookUp);
+        try {
+            return lookUp.get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException | InterruptedException e) {
+            throw new IOException("the host name cannot be resolved", e);
+        }
+    }
+
+    /** Some relays repeat what they do not understand. */
+    public String withoutPassword(String answer) {
+        if (password == null || password.isEmpty()) {
+            return answer;
+        }
+        return answer
+                .replace(base64(user + "\0" + user + "\0" + password), "***")
+                .replace(base64("user=" + user + "\1auth=Bearer " + password + "\1\1"), "***")
+                .replace(base64(password), "***")
+                .replace(password, "***");
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+
+    @Override
+    public String toString() { // the usual one would show the password
+        return host + ":" + port;
+    }
+}

@@ -1,0 +1,39 @@
+package dev.bookpost.smtp.outbox.mime;
+
+import jakarta.mail.Message.RecipientType;
+import java.lang.reflect.Constructor;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.simplejavamail.api.email.Recipient;
+
+/**
+ * Creates Simple Java Mail's recipients in whichever version the application has. Version 9 added a certificate to the
+ * constructor, and of the builder's methods for recipients it kept only {@code withRecipients}.
+ */
+@NullMarked
+public final class Recipients {
+
+    private Recipients() {}
+
+    /** The type is null for a sender or a Reply-To address. */
+    public static Recipient of(@Nullable String name, String address, @Nullable RecipientType type) {
+        try {
+            Constructor<Recipient> constructor = constructor();
+            return constructor.newInstance(
+                    Arrays.copyOf(new Object[] {name, address, type}, constructor.getParameterCount()));
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("This version of Simple Java Mail has an unknown Recipient class", e);
+        }
+    }
+
+    private static Constructor<Recipient> constructor() throws NoSuchMethodException {
+        try {
+            return Recipient.class.getConstructor(String.class, String.class, RecipientType.class);
+        } catch (NoSuchMethodException version9) {
+            return Recipient.class.getConstructor(
+                    String.class, String.class, RecipientType.class, X509Certificate.class);
+        }
+    }
+}

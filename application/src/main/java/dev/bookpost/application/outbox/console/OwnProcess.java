@@ -1,0 +1,22 @@
+package dev.bookpost.application.outbox.console;
+
+import dev.bookpost.application.outbox.writes.WriteStatus;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * What a console knows about the process that shows it. The database stores none of this.
+ *
+ * @param retention gives nothing if another process applies it, whose period may differ
+ */
+public record OwnProcess(
+        WriteStatus writes,
+        Supplier<BounceSources> bounces,
+        Supplier<Optional<Duration>> retention,
+        ConnectionLimit connections) {
+
+    /** For a console that is not connected to a running outbox. */
+    public static final OwnProcess UNKNOWN =
+            new OwnProcess(WriteStatus.UNKNOWN, () -> BounceSources.NONE, Optional::empty, new ConnectionLimit());
+}

@@ -1,5 +1,0 @@
-/** What the consoles of one process share, and know about that process. Start at {@code OwnProcess}. */
-@NullMarked
-package dev.bookpost.application.outbox.internal.console;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,100 @@
+package dev.bookpost.application.outbox.blame;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.application.outbox.runtime.OutboxOptions;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailProgress;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.RejectionCause;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.domain.outbox.store.WaitRepository.Position;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The rules that span the rows of the table. {@code FailureTableTest}, in wiring, tests each row. */
+class FailurePolicyTest {
+    private static final Reply REPLY = new Reply(554, "554 No");
+    private static final SendOutcome DENIED = new Rejected(REPLY, null, false, false, RejectionCause.OTHER, true);
+
+    private final FailurePolicy policy =
+            new FailurePolicy(new FailurePolicy.Setup(OutboxOptions.DEFAULT.rules(), null), mail -> mail, () -> 0);
+    private Instant now = Instant.EPOCH;
+
+    private Mail emailTo(String recipient) {
+        UUID id = UUID.randomUUID();
+        MailProgress progress = new MailProgress(MailState.SENDING, null, id, Duration.ZERO, 0, null, false);
+        return new Mail(id, "test", id, recipient, Locale.ENGLISH, "{}", now, null, false, now, progress, List.of());
+    }
+
+    private Mail attempt(Mail mail, SendOutcome outcome) {
+        now = now.plusSeconds(1);
+        return policy.judge(new FailurePolicy.Attempted(mail, "", false, outcome, now, now))
+                .mail();
+    }
+
+    /** Returns how many of so many different emails used an attempt. */
+    private long countedOf(int emails) {
+        return Stream.generate(() -> attempt(emailTo("ann@mail.example"), DENIED))
+                .limit(emails)
+                .filter(mail -> mail.progress().attempts() > 0)
+                .count();
+    }
+
+    private void accept(String recipient, boolean isLocal) {
+        attempt(emailTo(recipient), new SendOutcome.Delivered(new Reply(250, "250 OK"), isLocal));
+    }
+
+    @Test
+    void the_same_email_again_proves_nothing() {
+        Mail mail = emailTo("ann@mail.example");
+
+        assertThat(Stream.generate(() -> attempt(mail, DENIED)).limit(100))
+                .allMatch(refused -> refused.progress().attempts() == 1);
+    }
+
+    @Test
+    void an_accepted_email_ends_the_streak_unless_it_was_for_the_servers_own_domain() {
+        assertThat(countedOf(4)).isEqualTo(4);
+        accept("staff@own.example", true);
+        assertThat(countedOf(1)).isZero();
+
+        accept("bob@other.example", false);
+        assertThat(countedOf(4)).isEqualTo(4);
+    }
+
+    @Test
+    void any_answer_ends_a_pause() {
+        attempt(emailTo("ann@mail.example"), new SendOutcome.Unreachable(new Reply(0, "Refused")));
+        assertThat(policy.isPaused()).isTrue();
+        assertThat(policy.status().recentState()).isEqualTo(RelayState.UNREACHABLE);
+
+        countedOf(1);
+
+        assertThat(policy.isPaused()).isFalse();
+        assertThat(policy.status().pauseCause()).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_reply_at_rcpt_keeps_no_new_email_waiting(RejectionCause cause) {
+        for (int i = 0; i < 30; i++) {
+            attempt(emailTo(i + "@stranger.example"), new Rejected(REPLY, null, false, false, cause, true));
+        }
+
+        assertThat(policy.isPaused()).isFalse();
+        assertThat(policy.status().recentState()).isEqualTo(RelayState.REACHABLE);
+        assertThat(policy.admit(emailTo("ann@mail.example"), () -> new Position(true, 1), false, false))
+                .isEqualTo(Decision.SEND);
+    }
+}

@@ -1,8 +1,0 @@
-package dev.bookpost.domain.booking;
-
-import java.util.UUID;
-import org.jspecify.annotations.NullMarked;
-
-/** Another teacher takes over a resource for one period. */
-@NullMarked
-public record Substitution(UUID resourceId, Slot slot, String teacher) {}

@@ -1,0 +1,62 @@
+package dev.bookpost.domain.outbox.contents;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one recipient's email needs besides its contents. It is stored in the payload, beside the message.
+ *
+ * @param recipient the address as the application spelled it; null if that is its canonical form
+ * @param sender where bounces go, or {@link #NO_SENDER}; null for the usual address
+ * @param keepsMessageId whether the application chose the Message-ID of its complete message
+ * @param retriesRefused whether an earlier refusal of the address is ignored. Releases before 0.5 ignore this instead
+ * @param sensitive whether the contents are never kept. Releases before 0.9 ignore this, and keep nothing
+ * @param sharedId the same for all siblings of a message; null if it has one recipient, or was enqueued before 0.6
+ * @param trace the headers that continue a trace
+ */
+@NullMarked
+public record Envelope(
+        @Nullable String recipient,
+        @Nullable String sender,
+        boolean keepsMessageId,
+        boolean retriesRefused,
+        boolean sensitive,
+        @Nullable UUID sharedId,
+        Map<String, String> trace) {
+
+    public static final Envelope EMPTY = new Envelope(null, null, false, false, false, null, Map.of());
+
+    /** The sender of an email that must not cause a bounce. */
+    public static final String NO_SENDER = "<>";
+
+    /** A stored envelope can leave out the trace. */
+    public Envelope {
+        trace = Map.copyOf(requireNonNullElse(trace, Map.of()));
+    }
+
+    /** Returns this envelope with another trace. */
+    public Envelope withTrace(Map<String, String> headers) {
+        return new Envelope(recipient, sender, keepsMessageId, retriesRefused, sensitive, sharedId, headers);
+    }
+
+    /** Returns the envelope of a resent email. Mail servers and providers would drop one with the old Message-ID. */
+    public Envelope forResend(String newRecipient) {
+        return new Envelope(
+                newRecipient.equalsIgnoreCase(recipient) ? recipient : null,
+                sender,
+                false,
+                retriesRefused,
+                sensitive,
+                null,
+                Map.of());
+    }
+
+    /** Returns the address to send to. The stored spelling is ignored if the email has been given another recipient. */
+    public String spellingOf(String canonical) {
+        return recipient != null && recipient.equalsIgnoreCase(canonical) ? recipient : canonical;
+    }
+}

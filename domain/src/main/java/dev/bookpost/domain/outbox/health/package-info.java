@@ -1,0 +1,2 @@
+/** What the console and the alerts say about stops, delays and lost emails. Start with {@code Headline} and {@code Losses}. */
+package dev.bookpost.domain.outbox.health;

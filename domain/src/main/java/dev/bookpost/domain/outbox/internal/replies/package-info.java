@@ -1,5 +1,0 @@
-/** What a reply or a bounce means. Start with {@code ReplyStatus} and {@code BounceDiagnosis}. */
-@NullMarked
-package dev.bookpost.domain.outbox.internal.replies;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Helpers for running inside another application: threads, class loading, errors and log lines. */
-@NullMarked
-package dev.bookpost.domain.outbox.internal.runtime;
-
-import org.jspecify.annotations.NullMarked;

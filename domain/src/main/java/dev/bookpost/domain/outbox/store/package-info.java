@@ -1,0 +1,2 @@
+/** The port for suppressed addresses. */
+package dev.bookpost.domain.outbox.store;

@@ -1,0 +1,25 @@
+package dev.bookpost.domain.studio.waitlist;
+
+import dev.bookpost.domain.studio.time.Slot;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Stores the one waitlist that a member has asked to join before confirming their address. */
+@NullMarked
+public interface WaitlistRequestRepository {
+
+    /** A time to wait for. It has no place in line yet. */
+    record WaitlistRequest(UUID resourceId, Slot slot, String note) {}
+
+    /** Replaces the member's earlier request. */
+    void save(UUID memberId, WaitlistRequest request);
+
+    Optional<WaitlistRequest> find(UUID memberId);
+
+    void remove(UUID memberId);
+
+    /** Deletes the requests for times that have begun, including those of members who confirmed in another way. */
+    void removePast(Instant now);
+}

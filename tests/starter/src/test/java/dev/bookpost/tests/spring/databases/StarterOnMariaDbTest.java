@@ -1,0 +1,47 @@
+package dev.bookpost.tests.spring.databases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.MysqlServer;
+import dev.bookpost.tests.outbox.FakeGateway;
+import dev.bookpost.tests.spring.transaction.PublicMethods;
+import dev.bookpost.tests.spring.transaction.TransactionHost;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.transaction.support.TransactionTemplate;
+
+@Tag("slow")
+class StarterOnMariaDbTest extends StarterOnMysqlServers {
+
+    @Override
+    MysqlServer.Product product() {
+        return MysqlServer.Product.MARIADB;
+    }
+
+    @Test
+    void a_transaction_that_has_read_an_aria_table_can_send_without_a_savepoint() throws SQLException {
+        try (TransactionHost host = new TransactionHost(TransactionHost.Kind.JDBC, server().createDatabase());
+                ConfigurableApplicationContext context = host.start(new FakeGateway())) {
+            JdbcTemplate jdbc = new JdbcTemplate(host.pool);
+            jdbc.execute("create table country (id int) engine = Aria");
+            jdbc.execute("create table member (id int)");
+
+            new TransactionTemplate(host.manager).executeWithoutResult(status -> {
+                jdbc.queryForList("select * from country");
+                jdbc.update("insert into member values (1)");
+                assertThatThrownBy(status::createSavepoint).hasStackTraceContaining("SAVEPOINT");
+                context.getBean(JavaMailSender.class).send(PublicMethods.message());
+            });
+
+            assertThat(Jdbc.count(host.pool, "member")).isOne();
+            assertThat(context.getBean(MailOutbox.class).sendDue()).isOne();
+        }
+    }
+}

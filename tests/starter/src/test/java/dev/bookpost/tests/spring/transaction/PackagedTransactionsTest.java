@@ -1,0 +1,42 @@
+package dev.bookpost.tests.spring.transaction;
+
+import dev.bookpost.tests.compatibility.PackagedContracts;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The contracts of an application's transactions, with the packaged library. See {@link PackagedContracts}. */
+@Tag("slow")
+class PackagedTransactionsTest {
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void on_h2() throws IOException, InterruptedException {
+        PackagedContracts.assertPass(folder, "spring.StarterOnH2Test");
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("databases")
+    void on_postgresql() throws IOException, InterruptedException {
+        PackagedContracts.assertPass(folder, "spring.StarterOnPostgresTest");
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("databases")
+    void on_mariadb() throws IOException, InterruptedException {
+        PackagedContracts.assertPass(folder, "spring.StarterOnMariaDbTest");
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("mysql")
+    void on_mysql() throws IOException, InterruptedException {
+        PackagedContracts.assertPass(folder, "spring.StarterOnMySqlTest");
+    }
+}
