@@ -25,8 +25,8 @@
  *   <li>{@link OutboxListener}, {@link OutboxMetrics} and {@link OutboxTracing} report what happens.
  * </ul>
  *
- * <p>The statuses and results are in {@link dev.bookpost.domain.outbox}. Packages named {@code internal},
- * {@code generated} or {@code shaded} are not API. In this package, arguments and results are never null unless they
+ * <p>The statuses and results are in {@link dev.bookpost.domain.outbox}. The API is what this Javadoc
+ * shows, and its records and enums may grow. In this package, arguments and results are never null unless they
  * are marked {@code Nullable}.
  */
 package dev.bookpost.outbox;

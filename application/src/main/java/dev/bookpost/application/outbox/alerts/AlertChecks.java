@@ -29,8 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 public final class AlertChecks implements AutoCloseable {
-    /** Log filters know this name. */
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.application.outbox.AlertOperatorUseCase");
+    private static final Logger log = LoggerFactory.getLogger(AlertChecks.class);
 
     /** Long enough for a delay to show, and for an alert to be announced as over. */
     private static final Duration WATCH_FOR = Duration.ofMinutes(20);

@@ -14,8 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 final class CaptureAlert {
-    /** Log filters know this name. */
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.application.outbox.internal.CaptureAlert");
+    private static final Logger log = LoggerFactory.getLogger(CaptureAlert.class);
 
     private static final String KIND = "captured";
     private static final String REPORTED_UP_TO = "captured:up-to";

@@ -21,8 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 public final class FloodAlert {
-    /** Log filters know this name. */
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.application.outbox.internal.FloodAlert");
+    private static final Logger log = LoggerFactory.getLogger(FloodAlert.class);
 
     private static final int USUAL_MOST = 100;
     private static final Duration CHECK_EVERY = Duration.ofMinutes(1);

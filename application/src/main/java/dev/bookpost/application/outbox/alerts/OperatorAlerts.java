@@ -28,8 +28,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class OperatorAlerts {
 
-    /** Log filters know this name. */
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.application.outbox.AlertOperatorUseCase");
+    private static final Logger log = LoggerFactory.getLogger(OperatorAlerts.class);
 
     private final OutboxStore store;
     private final BooleanSupplier isStalled;

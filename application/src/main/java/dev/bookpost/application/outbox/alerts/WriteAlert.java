@@ -16,8 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Tells the operator that this process cannot write to the database. It cannot store that it has done so, so each process reports it. */
 @NullMarked
 public final class WriteAlert {
-    /** Log filters know this name. */
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.application.outbox.AlertOperatorUseCase");
+    private static final Logger log = LoggerFactory.getLogger(WriteAlert.class);
 
     /** What the operator was last told. */
     private enum Told {

@@ -40,8 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 final class Holds {
-    /** Users' log filters refer to this name, so it does not follow the class. */
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.application.outbox.Blame");
+    private static final Logger log = LoggerFactory.getLogger(Holds.class);
 
     private final Map<String, SenderBreakers> senders = Blame.recentlyUsed();
     private final Blame blame;

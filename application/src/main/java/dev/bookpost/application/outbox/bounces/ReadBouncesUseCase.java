@@ -14,9 +14,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class ReadBouncesUseCase {
 
-    /** Log filters know this name. */
-    private static final Logger log =
-            LoggerFactory.getLogger("dev.bookpost.application.outbox.internal.ReadBouncesUseCase");
+    private static final Logger log = LoggerFactory.getLogger(ReadBouncesUseCase.class);
 
     private final BounceSource source;
     private final RecordBounceUseCase recordBounce;

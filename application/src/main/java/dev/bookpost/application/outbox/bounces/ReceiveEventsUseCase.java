@@ -26,9 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 public final class ReceiveEventsUseCase {
-    /** Log filters know this name. */
-    private static final Logger log =
-            LoggerFactory.getLogger("dev.bookpost.application.outbox.internal.ReceiveEventsUseCase");
+    private static final Logger log = LoggerFactory.getLogger(ReceiveEventsUseCase.class);
 
     private static final Duration MOST_TIME_FOR_FAILURES = Duration.ofSeconds(2);
 

@@ -22,9 +22,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class FailingClaims {
 
-    /** Log filters know this name. */
-    private static final Logger log =
-            LoggerFactory.getLogger("dev.bookpost.application.outbox.dispatch.ClaimEmailsUseCase");
+    private static final Logger log = LoggerFactory.getLogger(FailingClaims.class);
 
     /** When more emails than this cannot be leased, the cause is not in their rows. */
     private static final int MAX_SUSPECTS = 1_000;

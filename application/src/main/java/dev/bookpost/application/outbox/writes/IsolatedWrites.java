@@ -27,8 +27,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class IsolatedWrites {
 
-    /** Log filters know this name. */
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.application.outbox.IsolatedWrites");
+    private static final Logger log = LoggerFactory.getLogger(IsolatedWrites.class);
 
     /** The ways to write an email, from the most complete to the last resort. */
     public enum Form {

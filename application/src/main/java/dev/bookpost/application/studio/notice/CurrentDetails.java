@@ -83,7 +83,6 @@ public record CurrentDetails(Transactions transactions, Approvals approvals, Clo
     private static Set<String> suppressedAmong(Transaction tx, List<EmailAddress> addresses) {
         return tx
                 .emails()
-                .internal()
                 .suppressions()
                 .among(addresses.stream().map(EmailAddress::value).toList())
                 .stream()

@@ -137,11 +137,6 @@ public interface OperatorRepository {
 
     RestoreRepository restores();
 
-    /** Returns this repository, for {@code CurrentDetails}. */
-    default OperatorRepository internal() {
-        return this;
-    }
-
     /**
      * Deletes the unfinished emails to the address, its suppression and its bounces, and removes it from the history and
      * from the kind, reference, group, deduplication key and replies of any email. This reads every row of the history.

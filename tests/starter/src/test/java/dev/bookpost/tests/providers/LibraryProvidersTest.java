@@ -172,7 +172,7 @@ class LibraryProvidersTest extends SpringHost {
         StandIn ses = closeLater(StandIn.of("ses"));
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         outbox = through(ses.url()).metrics(new OutboxMetrics(meters)).build();
-        LogRecorder log = closeLater(new LogRecorder("dev.bookpost.application.outbox.internal.ReceiveEventsUseCase"));
+        LogRecorder log = closeLater(new LogRecorder("dev.bookpost.application.outbox.bounces.ReceiveEventsUseCase"));
         for (int i = 0; i < 3; i++) {
             assertThat(receive(ses.event(Event.HARD_BOUNCE, new StandIn.Email("theirs-" + i, ANN, ""))))
                     .isEqualTo(200);
@@ -353,7 +353,7 @@ class LibraryProvidersTest extends SpringHost {
     @ValueSource(strings = {"ses", "resend", "postmark"})
     void a_bounce_in_an_event_is_reported_even_without_a_webhook(String name) {
         StandIn api = closeLater(StandIn.of(name));
-        LogRecorder log = closeLater(new LogRecorder("dev.bookpost.application.outbox.AlertOperatorUseCase"));
+        LogRecorder log = closeLater(new LogRecorder("dev.bookpost.application.outbox.alerts"));
         outbox = through(api.url()).open();
         UUID id = commit(welcome(ANN));
         Eventually.until(() -> state(id) == MailState.SENT);

@@ -450,7 +450,7 @@ public abstract class LossContract extends StoreFixture {
     @Test
     void a_failing_webhook_is_logged_and_shown_until_a_test_alert_is_accepted() throws IOException {
         try (MockEndpoint webhook = new MockEndpoint(number -> "<b>Answer</b> for /secret-token");
-                LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.AlertOperatorUseCase")) {
+                LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.alerts")) {
             webhook.status = 400;
             outbox = builder()
                     .alertWebhook(webhook.url().resolve("secret-token"))

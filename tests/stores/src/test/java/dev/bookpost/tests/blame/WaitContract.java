@@ -222,7 +222,7 @@ abstract class WaitContract extends StoreFixture {
     void without_a_webhook_a_short_lived_process_logs_its_alert() {
         gateway.answerWith(mail -> new SendOutcome.Unreachable(new Reply(535, "535 No"), RelayState.PASSWORD_REFUSED));
         UUID id = commit(welcome(ANN));
-        try (LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.AlertOperatorUseCase")) {
+        try (LogRecorder log = new LogRecorder("dev.bookpost.application.outbox.alerts")) {
             outbox.start();
             Eventually.until(() -> !status(id).log().isEmpty());
             outbox.resume(); // instead of waiting for the next probe

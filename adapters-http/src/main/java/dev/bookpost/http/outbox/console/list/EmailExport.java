@@ -110,9 +110,7 @@ public final class EmailExport implements Iterator<byte[]> {
                     .collect(Collectors.joining())
                     .getBytes(UTF_8);
         } catch (RuntimeException e) { // the status has been sent, so only the file can say that it is incomplete
-            // Log filters know this name.
-            LoggerFactory.getLogger("dev.bookpost.http.outbox.internal.EmailExport")
-                    .warn("The console could not finish an export", e);
+            LoggerFactory.getLogger(EmailExport.class).warn("The console could not finish an export", e);
             parts.clear();
             return (cell(visit.text("console.export.failed")) + "\r\n").getBytes(UTF_8);
         }

@@ -45,8 +45,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StandaloneConsole {
 
-    /** Log filters know this name. */
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.http.outbox.internal.StandaloneConsole");
+    private static final Logger log = LoggerFactory.getLogger(StandaloneConsole.class);
 
     private static final Pattern LANGUAGE_COOKIE = Pattern.compile("(?:^|; ?)bookpost_console_language=(\\w+)");
     private static final Set<String> ASSETS = Set.of("/assets/console.css", "/assets/console.js", Console.BULK_SCRIPT);

@@ -33,7 +33,7 @@ import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 @NullMarked
 public final class AsyncMailPostProcessor implements BeanPostProcessor, SmartInitializingSingleton {
 
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.AsyncMailPostProcessor");
+    private static final Logger log = LoggerFactory.getLogger(AsyncMailPostProcessor.class);
 
     private final ConfigurableListableBeanFactory beans;
     private final OutboxProperties properties;

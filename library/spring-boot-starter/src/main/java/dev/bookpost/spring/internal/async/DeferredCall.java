@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @NullMarked
 final class DeferredCall implements TransactionSynchronization {
 
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.DeferredCall");
+    private static final Logger log = LoggerFactory.getLogger(DeferredCall.class);
     private static final Set<String> REPORTED_AS_REJECTED = ConcurrentHashMap.newKeySet();
 
     private final String name;

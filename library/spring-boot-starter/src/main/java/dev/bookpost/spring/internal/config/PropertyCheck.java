@@ -23,7 +23,7 @@ import org.springframework.core.env.Environment;
 @NullMarked
 public final class PropertyCheck {
 
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.PropertyCheck");
+    private static final Logger log = LoggerFactory.getLogger(PropertyCheck.class);
     private static final Pattern SIMILAR_PREFIX =
             Pattern.compile("(spring)?bookpost(outbox)?|outbox(?=allowedrecipients)");
 

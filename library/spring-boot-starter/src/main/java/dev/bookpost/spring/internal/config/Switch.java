@@ -51,7 +51,7 @@ public enum Switch {
             String effect = property.equals(ENABLED.property)
                     ? " The starter is off, so JavaMailSender sends directly, even if a transaction rolls back."
                     : "";
-            LoggerFactory.getLogger("dev.bookpost.spring.PropertyCheck")
+            LoggerFactory.getLogger(Switch.class)
                     .warn("{} is \"{}\", which does not turn it on.{} Set it to true or false", property, text, effect);
         }
         return Optional.of(value.orElse(false));

@@ -31,8 +31,7 @@ public record FlywayHistory(String prefix) implements BeanPostProcessor {
                     createEmptyHistory(flyway);
                 }
             } catch (SQLException | RuntimeException e) { // Flyway reports it if it matters
-                LoggerFactory.getLogger("dev.bookpost.spring.FlywayHistory")
-                        .debug("Could not prepare the history of {}", name, e);
+                LoggerFactory.getLogger(FlywayHistory.class).debug("Could not prepare the history of {}", name, e);
             }
         }
         return bean;

@@ -44,7 +44,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
     static final String USE_SOURCE =
             "If the mail server can change while the application runs, declare a MailServerSource bean instead. See docs/operating/smtp.md#changing-the-server-at-run-time.";
 
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.MailSenders");
+    private static final Logger log = LoggerFactory.getLogger(MailSenders.class);
     private static final String NAME_PROPERTY = "bookpost.outbox.mail-sender-bean";
     private static final String CHOOSE_ONE = "Set " + NAME_PROPERTY
             + " to the name of the one that the outbox should use. The others keep sending directly.";

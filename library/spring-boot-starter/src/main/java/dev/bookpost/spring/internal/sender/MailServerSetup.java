@@ -53,7 +53,7 @@ public final class MailServerSetup {
     public void explainEnvelopeSender(OutboxProperties outbox, SendingProperties sending) {
         boolean isChosen = settings.envelopeFrom().isPresent() || StringUtils.hasText(sending.envelopeFrom());
         if (outbox.mailSender() && outbox.from() != null && !isChosen && !outbox.capturesAll()) {
-            LoggerFactory.getLogger("dev.bookpost.spring.MailServerSetup")
+            LoggerFactory.getLogger(MailServerSetup.class)
                     .info(
                             "Over SMTP, bookpost.outbox.from is also the envelope sender of messages that have their own From address,"
                                     + " so their bounces go to {}. Remove that property to keep each message's own",

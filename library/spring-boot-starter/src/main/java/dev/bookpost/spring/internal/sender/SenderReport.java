@@ -12,8 +12,7 @@ import org.springframework.mail.MailSender;
 @NullMarked
 public record SenderReport(ConfigurableListableBeanFactory beans, MailSenders senders) {
 
-    /** Log filters know this name. */
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.MailSenders");
+    private static final Logger log = LoggerFactory.getLogger(SenderReport.class);
 
     /** Without capture or an allow-list, a sender that the application left out is no surprise, and gets no warning. */
     public void log() {

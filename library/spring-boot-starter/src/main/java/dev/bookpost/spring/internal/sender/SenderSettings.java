@@ -31,7 +31,7 @@ import org.springframework.util.StringUtils;
 @NullMarked
 final class SenderSettings {
 
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.SenderSettings");
+    private static final Logger log = LoggerFactory.getLogger(SenderSettings.class);
     private static final int TLS_PORT = 465;
     private static final int SMTP_PORT = 25;
     private static final String DEFAULT_TLS_FACTORY = "javax.net.ssl.SSLSocketFactory";

@@ -21,7 +21,7 @@ import org.springframework.jdbc.support.JdbcUtils;
  */
 @NullMarked
 final class ConnectionRace {
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.OutboxConnections");
+    private static final Logger log = LoggerFactory.getLogger(ConnectionRace.class);
 
     /** A pool that is only busy usually answers in this time, so that no spare is opened. */
     private static final long HEAD_START_MILLIS = 50;

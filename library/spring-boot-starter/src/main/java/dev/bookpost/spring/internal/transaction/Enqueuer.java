@@ -30,7 +30,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @NullMarked
 public final class Enqueuer {
 
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.TransactionalOutbox");
+    private static final Logger log = LoggerFactory.getLogger(Enqueuer.class);
 
     /** The SQL states for a missing table or schema, on all databases. */
     private static final Pattern MISSING_TABLE = Pattern.compile("42S0[234]|42P01|3F000");

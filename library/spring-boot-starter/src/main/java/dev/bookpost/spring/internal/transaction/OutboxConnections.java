@@ -31,7 +31,7 @@ import org.springframework.util.ClassUtils;
 @NullMarked
 public final class OutboxConnections implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.OutboxConnections");
+    private static final Logger log = LoggerFactory.getLogger(OutboxConnections.class);
     private static final ThreadFactory CLEAN_THREADS =
             Thread.ofVirtual().inheritInheritableThreadLocals(false).factory();
 

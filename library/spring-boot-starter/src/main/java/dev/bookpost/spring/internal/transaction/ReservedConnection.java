@@ -28,7 +28,7 @@ import org.springframework.jdbc.support.JdbcUtils;
 @NullMarked
 final class ReservedConnection extends AbstractDataSource implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.OutboxConnections");
+    private static final Logger log = LoggerFactory.getLogger(ReservedConnection.class);
 
     private static final Duration CHECK_PERIOD = Duration.ofSeconds(2);
     private static final int CHECK_TIMEOUT_SECONDS = 5;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 final class SparePools implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.OutboxConnections");
+    private static final Logger log = LoggerFactory.getLogger(SparePools.class);
     private static final long IDLE_MILLIS = TimeUnit.SECONDS.toMillis(10);
 
     /** Each race takes up to two threads, so a burst of virtual threads takes turns. */

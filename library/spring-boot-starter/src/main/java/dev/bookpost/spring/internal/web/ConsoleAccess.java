@@ -40,7 +40,7 @@ public final class ConsoleAccess {
             return true;
         }
         if (!granted.toString().equals(lastRefusal.getAndSet(granted.toString()))) {
-            LoggerFactory.getLogger("dev.bookpost.spring.ConsoleFilter")
+            LoggerFactory.getLogger(ConsoleAccess.class)
                     .warn(
                             "The console refused a user with the authorities {}, because {} requires {}. For an authority without a prefix, set bookpost.outbox.console.authority instead of the role",
                             granted,

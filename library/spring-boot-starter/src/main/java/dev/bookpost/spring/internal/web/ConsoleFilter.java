@@ -49,10 +49,10 @@ public final class ConsoleFilter implements Filter, Ordered, SmartInitializingSi
         // Building it now lets an invalid property stop the start. A test may have replaced the outbox, as with the
         // test kit's.
         if (console.obtain().isEmpty()) {
-            LoggerFactory.getLogger("dev.bookpost.spring.ConsoleFilter")
+            LoggerFactory.getLogger(ConsoleFilter.class)
                     .warn("The console is off, because the application's MailOutbox is not a JdbcMailOutbox.");
         } else {
-            LoggerFactory.getLogger("dev.bookpost.spring.ConsoleFilter")
+            LoggerFactory.getLogger(ConsoleFilter.class)
                     .info(
                             "The outbox console is at {}/, below the context path. Access is set by {}",
                             properties.path(),

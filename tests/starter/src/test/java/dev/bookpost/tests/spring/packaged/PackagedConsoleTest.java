@@ -191,7 +191,8 @@ class PackagedConsoleTest {
                         .filter(line -> line.matches(".*(dev\\.bookpost|jte)\\S* source.*")))
                 .anyMatch(line -> line.contains("JdbcMailOutbox"))
                 .noneMatch(
-                        line -> line.matches(".*(Console|FormBody|\\.jte\\.|http\\.outbox\\.internal)\\S* source.*"));
+                        line -> line.matches(
+                                ".*(Console|FormBody|\\.jte\\.|http\\.outbox\\.(?!webhook\\.WebhookAlertChannel))\\S* source.*"));
     }
 
     private static void checkPassword(ConsoleVisitor stranger, ConsoleVisitor strangerAtReadOnly) {

@@ -124,7 +124,7 @@ public abstract class PoolsContract {
         String url = createDatabase();
         try (TestPool pool = open(kind, url);
                 ConfigurableApplicationContext context = StarterContract.run(pool.source(), gateway);
-                LogRecorder log = new LogRecorder("dev.bookpost.spring.OutboxConnections")) {
+                LogRecorder log = new LogRecorder("dev.bookpost.spring.internal.transaction")) {
             pool.validateOnBorrow().run();
             stopOutbox(context);
             assertSendsFromAFullPool(context, kind); // so that HikariCP's spares are open
