@@ -1,5 +1,5 @@
 /**
- * Types that all features share. The outbox returns lists as a {@link Page}: pass its {@code next} to the same method
- * for the following page, until that is null.
+ * What the outbox and the studio share. Lists come as a {@link Page}: pass its {@code next} to the same method for the
+ * following page, until that is null.
  */
 package dev.bookpost.domain;

@@ -1,5 +1,5 @@
 /**
- * Sends emails over SMTP and reads bounces over IMAP. Applications pass {@link OAuthTokens} to
- * {@code MailServer.oauth}, and configure everything else on the outbox's builder.
+ * What applications use of the SMTP adapter. Pass {@link OAuthTokens} to {@code MailServer.oauth}, and read an email in a
+ * gateway of your own with {@link MessageComposer#read}.
  */
 package dev.bookpost.smtp.outbox;

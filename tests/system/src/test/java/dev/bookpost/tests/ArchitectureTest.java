@@ -55,11 +55,11 @@ class ArchitectureTest {
                         .ignoreDependency(HOSTS, alwaysTrue())),
 
         /** The outbox can move into another program. */
-        THE_OUTBOX_NAMES_NO_BOOKING(
+        THE_OUTBOX_NEVER_USES_THE_STUDIO(
                 dev.bookpost.domain.outbox.Offender.class,
                 noClasses().that().resideInAPackage("dev.bookpost..outbox..")
                         .should().dependOnClassesThat()
-                        .resideInAnyPackage("dev.bookpost..booking..", "dev.bookpost..member..")),
+                        .resideInAPackage("dev.bookpost..studio..")),
 
         /** Or no test could choose the time. */
         TIME_IS_INJECTED(

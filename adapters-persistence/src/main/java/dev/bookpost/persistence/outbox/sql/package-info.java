@@ -1,2 +1,5 @@
-/** The SQL for kept contents, copies and open losses that all databases share. Start at {@code SqlResendRepository} and {@code SqlLossRepository}. */
+/**
+ * The queries and conventions that are the same on every database. Each store passes in its own columns, such as
+ * {@code ResendTables}, and adds the SQL that differs.
+ */
 package dev.bookpost.persistence.outbox.sql;

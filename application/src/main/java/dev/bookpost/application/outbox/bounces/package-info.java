@@ -7,6 +7,6 @@
  *   <li>The bounce mailbox, which {@code ReadBouncesUseCase} polls. {@code WatchedMailbox} limits its refused logins.
  * </ul>
  *
- * <p>Both pass bounces and complaints to {@code RecordBounceUseCase}, which is public API and so is in the top package.
+ * <p>Both pass bounces and complaints to {@code RecordBounceUseCase}.
  */
 package dev.bookpost.application.outbox.bounces;

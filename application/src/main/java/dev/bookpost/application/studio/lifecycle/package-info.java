@@ -1,5 +1,6 @@
 /**
- * Makes and changes bookings.
+ * Writes bookings under their locks. {@code BookingLifecycle} is the only class that does, and it tells each {@code BookingListener}
+ * in the same transaction.
  *
  * <h2>The order of the locks</h2>
  *

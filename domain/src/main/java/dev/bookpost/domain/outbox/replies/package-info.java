@@ -1,4 +1,7 @@
-/** What a reply or a bounce means. Start with {@code ReplyStatus} and {@code BounceDiagnosis}. */
+/**
+ * What a mail server's reply to an attempt means. Start at {@code ReplyStatus}. {@code AccountProblem} lists the replies
+ * that are about our account.
+ */
 @NullMarked
 package dev.bookpost.domain.outbox.replies;
 

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 /** The tests of a module show that the outbox works without the booking service. Other tests go in tests/booking. */
 abstract class NoBookingCodeContract {
     private static final String BOOKING_CODE = String.join(
-            "|", BookingCode.CLASS_NAMES, "dev.bookpost.persistence.studio.Database", "dev.bookpost.db.Migrations");
+            "|",
+            ".*[.]studio[.].*",
+            ".*[.]generated[.].*[.](Booking|Member|Resource|Studio).*",
+            "dev.bookpost.db.Migrations");
 
     @Test
     void no_test_or_fixture_uses_the_booking_code_or_its_tables() {

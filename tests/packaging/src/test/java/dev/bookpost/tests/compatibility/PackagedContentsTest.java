@@ -73,6 +73,11 @@ class PackagedContentsTest {
         assertThat(Files.size(PackagedJars.of("outbox"))).isLessThan(10_000_000);
     }
 
+    @Test
+    void the_shaded_jar_has_nothing_of_the_studio() {
+        assertThat(files("dev/bookpost/.*")).isNotEmpty().noneMatch(file -> file.contains("/studio/"));
+    }
+
     /** The shaded jar takes only some packages of our modules, and most tests run with all of them. */
     @Test
     void every_class_of_ours_that_a_jar_uses_is_in_it_or_in_its_dependencies() throws IOException {

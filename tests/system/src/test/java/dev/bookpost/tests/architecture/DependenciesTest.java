@@ -1,84 +1,84 @@
 package dev.bookpost.tests.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMembers;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAnnotation;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
+/** The layout of the packages: two halves, one package for each job, and no circles. */
 class DependenciesTest {
 
     private static final Predicate<String> OUTBOX =
-            Pattern.compile("\\.outbox\\.").asPredicate();
+            Pattern.compile("[.](outbox|spring|testkit)[.]").asPredicate();
 
-    private static final Predicate<String> BOOKING =
-            Pattern.compile(BookingCode.CLASS_NAMES).asMatchPredicate();
-
-    @Test
-    void outbox_code_does_not_reach_booking_code_even_indirectly() {
-        assertThat(DependencyGraph.of(ProductionClasses.ALL, JavaClass::getName).paths(OUTBOX, BOOKING))
-                .isEmpty();
-    }
+    /** The studio's tables are generated into the same package as the outbox's. */
+    private static final Predicate<String> STUDIO = Pattern.compile(
+                    "[.]studio[.]|[.]generated[.].*[.](Booking|Member|Resource|Studio)")
+            .asPredicate();
 
     @Test
-    void there_are_no_new_package_cycles() throws IOException {
-        List<String> released = Files.readAllLines(Path.of("src/test/resources/package-cycles.txt"));
-        assertThat(DependencyGraph.of(ProductionClasses.ALL, JavaClass::getPackageName)
-                        .cyclicEdges())
-                .filteredOn(edge -> !released.contains(edge))
-                .as("new dependencies that are part of a cycle")
+    void the_outbox_does_not_reach_the_studio_even_indirectly() {
+        assertThat(DependencyGraph.of(ProductionClasses.ALL).paths(OUTBOX, STUDIO))
                 .isEmpty();
     }
 
     @Test
     void an_indirect_dependency_is_reported_with_its_path() {
-        var graph = new DependencyGraph().add("x.outbox.A", "x.Shared").add("x.Shared", "x.booking.B");
-        assertThat(graph.paths(OUTBOX, BOOKING)).containsExactly("x.outbox.A -> x.Shared -> x.booking.B");
+        var graph = new DependencyGraph().add("x.outbox.A", "x.Shared").add("x.Shared", "x.studio.B");
+        assertThat(graph.paths(OUTBOX, STUDIO)).containsExactly("x.outbox.A -> x.Shared -> x.studio.B");
+    }
+
+    /** A feature outside both halves would escape the rule above. */
+    @Test
+    void every_rule_and_use_case_belongs_to_the_outbox_or_to_the_studio() {
+        classes()
+                .that()
+                .resideInAnyPackage("dev.bookpost.domain.*..", "dev.bookpost.application..")
+                .should()
+                .resideInAnyPackage("dev.bookpost.*.outbox..", "dev.bookpost.*.studio..")
+                .check(ProductionClasses.ALL);
     }
 
     @Test
-    void a_feature_that_no_rule_names_counts_as_booking_code() {
-        assertThat(BOOKING)
-                .accepts("dev.bookpost.domain.payment.Invoice")
-                .rejects("dev.bookpost.domain.outbox.Mail", "dev.bookpost.domain.Page");
+    void there_is_no_cycle_between_packages() {
+        slices().matching("dev.bookpost.(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(describe("generated", ProductionClasses::isGenerated), alwaysTrue())
+                .check(ProductionClasses.ALL);
     }
 
     @Test
-    void only_the_edges_of_a_cycle_are_reported() {
-        var graph =
-                new DependencyGraph().add("a", "b").add("b", "c").add("c", "a").add("c", "d");
-        assertThat(graph.cyclicEdges()).containsExactly("a -> b", "b -> c", "c -> a");
+    void only_the_starter_has_packages_named_internal() {
+        classes()
+                .that()
+                .resideInAPackage("..internal..")
+                .should()
+                .resideInAPackage("dev.bookpost.spring..")
+                .check(ProductionClasses.ALL);
     }
 
+    /** Code that has a replacement is deleted, and the list of types says what is API. */
     @Test
-    void a_package_and_its_own_internal_packages_may_use_each_other() {
-        var graph = new DependencyGraph()
-                .add("a", "a.internal")
-                .add("a.internal", "a.internal.x")
-                .add("a.internal.x", "a");
+    void nothing_is_marked_as_deprecated_or_internal() {
+        JavaClasses handwritten =
+                ProductionClasses.ALL.that(not(describe("generated", ProductionClasses::isGenerated)));
+        DescribedPredicate<JavaAnnotation<?>> mark = describe(
+                "@Deprecated or @Internal",
+                used -> used.getRawType().getSimpleName().matches("Deprecated|Internal"));
 
-        assertThat(graph.cyclicEdges()).isEmpty();
-    }
-
-    @Test
-    void two_jobs_of_one_package_may_not_use_each_other() {
-        var graph = new DependencyGraph().add("a.internal.x", "a.internal.y").add("a.internal.y", "a.internal.x");
-
-        assertThat(graph.cyclicEdges()).containsExactly("a.internal.x -> a.internal.y", "a.internal.y -> a.internal.x");
-    }
-
-    @Test
-    void an_internal_package_does_not_hide_a_cycle_with_another_package() {
-        var graph = new DependencyGraph()
-                .add("a", "a.internal")
-                .add("a.internal", "a.b")
-                .add("a.b", "a");
-
-        assertThat(graph.cyclicEdges()).containsExactly("a.b -> a", "a.internal -> a.b");
+        noClasses().should().beAnnotatedWith(mark).check(handwritten);
+        noMembers().should().beAnnotatedWith(mark).check(handwritten);
     }
 }

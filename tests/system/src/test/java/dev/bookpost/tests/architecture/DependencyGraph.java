@@ -11,15 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Dependencies between Bookpost's hand-written classes, or between their packages. */
+/** Dependencies between Bookpost's hand-written classes. */
 final class DependencyGraph {
 
     private final Map<String, Set<String>> edges = new TreeMap<>();
 
-    static DependencyGraph of(JavaClasses classes, Function<JavaClass, String> node) {
+    static DependencyGraph of(JavaClasses classes) {
         DependencyGraph graph = new DependencyGraph();
         for (JavaClass origin : classes) {
             // Every generated table refers to all the others through the schema.
@@ -27,7 +26,7 @@ final class DependencyGraph {
                 origin.getDirectDependenciesFromSelf().stream()
                         .map(dependency -> dependency.getTargetClass().getBaseComponentType())
                         .filter(target -> target.getName().startsWith("dev.bookpost."))
-                        .forEach(target -> graph.add(node.apply(origin), node.apply(target)));
+                        .forEach(target -> graph.add(origin.getName(), target.getName()));
             }
         }
         return graph;
@@ -38,32 +37,6 @@ final class DependencyGraph {
             edges.computeIfAbsent(from, key -> new TreeSet<>()).add(to);
         }
         return this;
-    }
-
-    /**
-     * Returns every edge that is part of a forbidden cycle of packages. A package and its own {@code internal} packages may use each
-     * other. Two of those internal packages may not, and neither may packages with different owners.
-     */
-    List<String> cyclicEdges() {
-        DependencyGraph withoutOwnInternals = new DependencyGraph();
-        edges.forEach((from, targets) -> targets.stream()
-                .filter(to -> !ownerOf(to).equals(from))
-                .forEach(to -> withoutOwnInternals.add(from, to)));
-        return edges.keySet().stream()
-                .flatMap(from -> edges.get(from).stream()
-                        .filter(to ->
-                                (ownerOf(from).equals(ownerOf(to)) ? withoutOwnInternals : this).isInCycle(from, to))
-                        .map(to -> from + " -> " + to))
-                .toList();
-    }
-
-    private boolean isInCycle(String from, String to) {
-        return edges.getOrDefault(from, Set.of()).contains(to)
-                && shortestPath(to, from::equals).isPresent();
-    }
-
-    private static String ownerOf(String packageName) {
-        return packageName.replaceFirst("\\.internal(\\..*)?$", "");
     }
 
     /** Returns one path for each origin that reaches a target. */

@@ -36,8 +36,6 @@ class PagesAndRoutesTest {
             Transaction.class,
             OperatorTransactions.class,
             OutboxTransactions.class,
-            OutboxStore.class,
-            OutboxStore.class,
             OutboxStore.class);
 
     private static final ArchRule RULE = noClasses()

@@ -1,0 +1,2 @@
+/** Verifies and reads each provider's webhook requests. {@code ReportedEmail} has the rules that they share. */
+package dev.bookpost.providers.outbox.events;

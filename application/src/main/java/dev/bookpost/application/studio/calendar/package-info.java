@@ -1,0 +1,2 @@
+/** Serves the private calendar subscriptions. Start at {@code CalendarFeeds}. */
+package dev.bookpost.application.studio.calendar;

@@ -1,0 +1,2 @@
+/** Adds up the studio's monthly figures. */
+package dev.bookpost.application.studio.report;

@@ -1,0 +1,2 @@
+/** Upgrades a database of format 1. */
+package dev.bookpost.db.legacy;

@@ -1,0 +1,2 @@
+/** Private calendar subscriptions, and their port. */
+package dev.bookpost.domain.studio.calendar;

@@ -1,0 +1,2 @@
+/** The port for the monthly report's figures. */
+package dev.bookpost.domain.studio.report;
