@@ -21,7 +21,7 @@ class EmailSelectionTest {
                 insert into email_outbox (kind, version, reference, recipient, locale, payload, dead, reason)
                 values ('test', 1, gen_random_uuid(), 'ann@mail.example', 'en', '{}', true, 'REFUSED')""";
         try (HikariDataSource pool = TestDatabase.pool(sql.url())) {
-            Transactions transactions = new Database(pool).transactions(() -> {});
+            Transactions transactions = new Database(pool, null).transactions(() -> {});
             sql.execute(addDeadEmail);
             DeadFilter confirmed = transactions.call(tx -> new EmailSelection().filter(tx.emails()));
 

@@ -18,7 +18,10 @@ class TestInboxTest {
         Settings settings = new Settings();
         settings.lacksMailServer = true;
 
-        RelayCheck.Result result = settings.relayCheck().run(new EmailAddress("ann@mail.example"), Locale.ENGLISH);
+        RelayCheck.Result result = settings.relayCheck()
+                .runAll(new EmailAddress("ann@mail.example"), Locale.ENGLISH)
+                .getFirst()
+                .result();
 
         assertThat(result.finding()).isEqualTo(RelayCheck.Finding.NOT_CONFIGURED);
         assertThat(result.reply().text()).contains("BOOKPOST_SMTP_HOST");
@@ -50,7 +53,10 @@ class TestInboxTest {
             settings.smtpSecurity = Security.NONE;
             settings.mailFrom = new EmailAddress("studio@mail.example");
 
-            RelayCheck.Result result = settings.relayCheck().run(new EmailAddress("ann@mail.example"), Locale.ENGLISH);
+            RelayCheck.Result result = settings.relayCheck()
+                    .runAll(new EmailAddress("ann@mail.example"), Locale.ENGLISH)
+                    .getFirst()
+                    .result();
 
             assertThat(result.finding()).isEqualTo(RelayCheck.Finding.NOT_CONFIGURED);
             assertThat(inbox.mails()).map(mail -> mail.recipient()).containsExactly("ann@mail.example");

@@ -36,10 +36,6 @@ public record Database(DataSource dataSource, String schema) {
      */
     private static final Set<String> UNSTORABLE = Set.of("22021", "22P05", "22008", "22009");
 
-    public Database(DataSource dataSource) {
-        this(dataSource, null);
-    }
-
     /** @param afterNewMail is run after each commit that enqueued a mail */
     public Transactions transactions(Runnable afterNewMail) {
         return transactions(afterNewMail, new AesPayloadCipher(null));

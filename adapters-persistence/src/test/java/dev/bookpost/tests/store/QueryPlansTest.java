@@ -168,7 +168,7 @@ class QueryPlansTest {
 
     @Test
     void statistics_after_an_idle_period_do_not_scan_the_table_for_each_email() {
-        Transactions service = new Database(pool).transactions(() -> {});
+        Transactions service = new Database(pool, null).transactions(() -> {});
         database.execute("vacuum analyze");
         for (int poll = 0; poll < 15; poll++) {
             service.run(tx -> tx.emails().stats());
@@ -190,7 +190,7 @@ class QueryPlansTest {
         database.execute("analyze");
         Slot twoHours = Slot.of(Instant.parse("2040-02-01T00:00:00Z"), Duration.ofHours(2));
 
-        new Database(pool).transactions(() -> {}).run(tx -> {
+        new Database(pool, null).transactions(() -> {}).run(tx -> {
             DSLContext db = ((JooqOperatorRepository) tx.emails()).db();
             Resource resource = tx.resources().get(room);
             for (int request = 0; request < 15; request++) {
@@ -231,7 +231,7 @@ class QueryPlansTest {
         Filter week = new Filter(
                 null, room, null, Instant.parse("2040-04-24T00:00:00Z"), Instant.parse("2040-05-01T00:00:00Z"));
 
-        new Database(pool).transactions(() -> {}).run(tx -> {
+        new Database(pool, null).transactions(() -> {}).run(tx -> {
             DSLContext db = ((JooqOperatorRepository) tx.emails()).db();
             for (int request = 0; request < 15; request++) {
                 long before = rowsReadSoFar(db);

@@ -60,10 +60,6 @@ public record BookpostComposer(
 
     private static final byte[] LOGO = usualLogo();
 
-    public BookpostComposer(EmailAddress sender, String idDomain, String publicUrl, Supplier<byte[]> logo) {
-        this(sender, idDomain, publicUrl, logo, null);
-    }
-
     @Override
     public Optional<MimeMessage> prebuilt(Mail mail) throws IOException, MessagingException {
         return MessageContent.isPayloadOf(mail) ? new ApplicationComposer(sender, senderName).prebuilt(mail) : Optional.empty();

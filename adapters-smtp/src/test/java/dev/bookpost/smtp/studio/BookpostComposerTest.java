@@ -68,8 +68,7 @@ class BookpostComposerTest {
             text("21 Yanghwa-ro 6-gil, Mapo-gu, Seoul", "서울 마포구 양화로6길 21"), "02-000-1170", null,
             ZoneId.of("Asia/Seoul"), List.of(), Brand.USUAL);
 
-    private final BookpostComposer composer = new BookpostComposer(
-            new EmailAddress("studio@hangang.example"), "hangang.example", "https://hangang.example", () -> null);
+    private final BookpostComposer composer = new BookpostComposer(new EmailAddress("studio@hangang.example"), "hangang.example", "https://hangang.example", () -> null, null);
 
     /** Leaves each mail in target/mails, to be looked at. */
     @ParameterizedTest
@@ -225,7 +224,7 @@ class BookpostComposerTest {
     @Test
     void the_logo_of_the_studio_is_in_the_mail() throws Exception {
         byte[] logo = {1, 2, 3};
-        BookpostComposer ofStudio = new BookpostComposer(new EmailAddress("a@b.example"), "b.example", "", () -> logo);
+        BookpostComposer ofStudio = new BookpostComposer(new EmailAddress("a@b.example"), "b.example", "", () -> logo, null);
         MimeMessage message = ofStudio.compose(claimed(mail("confirmed", member(Locale.ENGLISH, "Min-ji"))));
         assertThat(EmailConverter.mimeMessageToEmail(message).getEmbeddedImages().getFirst().readAllBytes())
                 .isEqualTo(logo);

@@ -143,8 +143,8 @@ final class Installation implements AutoCloseable {
 
     static MailGateway bookingGateway(int smtpPort) {
         Relay relay = new Relay("localhost", smtpPort, Relay.Security.NONE, null, null);
-        Composer composer =
-                new BookpostComposer(Sample.SENDER, Sample.SENDER.domain(), "https://hangang.example", () -> null);
+        Composer composer = new BookpostComposer(
+                Sample.SENDER, Sample.SENDER.domain(), "https://hangang.example", () -> null, null);
         return new SmtpMailGateway(
                 relay,
                 Sample.SENDER,

@@ -29,7 +29,7 @@ class ForgettingTest {
 
     public record Greeting(String name) {}
 
-    private final Transactions transactions = new Database(TestDatabase.shared()).transactions(() -> {});
+    private final Transactions transactions = new Database(TestDatabase.shared(), null).transactions(() -> {});
 
     @BeforeEach
     void empty() {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** The outbox in PostgreSQL, from both of its sides. */
 class JooqOutboxTest extends OutboxContract {
 
-    private static final Database DATABASE = new Database(TestDatabase.shared());
+    private static final Database DATABASE = new Database(TestDatabase.shared(), null);
 
     private final AtomicInteger wakeUps = new AtomicInteger();
     private final Transactions business = DATABASE.transactions(wakeUps::incrementAndGet);
@@ -169,7 +169,7 @@ class JooqOutboxTest extends OutboxContract {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl(TestDatabase.create("autumn"));
             pool.setConnectionInitSql("set time zone '" + zone + "'");
-            Database database = new Database(pool);
+            Database database = new Database(pool, null);
             database.transactions(() -> {}).call(tx -> {
                 tx.outbox().add(new NewMail(
                         "later", UUID.randomUUID(), null, new EmailAddress("minji@mail.example"), Locale.KOREAN,

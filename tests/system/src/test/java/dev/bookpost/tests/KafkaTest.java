@@ -62,7 +62,7 @@ class KafkaTest {
     private static final Duration DEADLINE = Duration.ofSeconds(45); // each call to Kafka gets a third
     private static final MailRules RULES = new MailRules(OutboxContract.MINUTE, 3, OutboxContract.MINUTE);
 
-    private static final Database DATABASE = new Database(TestDatabase.shared());
+    private static final Database DATABASE = new Database(TestDatabase.shared(), null);
     private static KafkaServer broker;
     private static Topic topic;
 

@@ -83,7 +83,7 @@ class StrangersTest {
         relay.start();
         Relay address = new Relay("localhost", relay.getPortAllocated(), Security.NONE, null, null);
         gateway = new SmtpMailGateway(
-                address, STUDIO, new BookpostComposer(STUDIO, STUDIO.domain(), "https://hangang.example", () -> null), SETTINGS.sendDeadline(),
+                address, STUDIO, new BookpostComposer(STUDIO, STUDIO.domain(), "https://hangang.example", () -> null, null), SETTINGS.sendDeadline(),
                 SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO), SmtpProvider.of(address));
         MailRules rules = new MailRules(Duration.ofMinutes(1), 3, Duration.ofSeconds(1));
         dispatcher = TestDispatch.dispatcher(

@@ -60,11 +60,6 @@ public record TestEmails(
     }
 
     @Override
-    public Result run(EmailAddress recipient, Locale language) {
-        return checkPrimary(recipient, language).result();
-    }
-
-    @Override
     public List<ProviderCheck> runAll(EmailAddress recipient, Locale language) {
         ProviderCheck primary = checkPrimary(recipient, language);
         ProviderUrl fallback = choice.fallbackUrl();

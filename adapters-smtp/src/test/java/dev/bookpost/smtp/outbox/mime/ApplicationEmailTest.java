@@ -28,7 +28,7 @@ class ApplicationEmailTest {
     private static final EmailAddress DESK = new EmailAddress("desk@hangang.example");
     private static final Composer LIBRARY = new ApplicationComposer(Wire.SENDER, null);
     private static final Composer SERVICE =
-            new BookpostComposer(Wire.SENDER, "hangang.example", "https://hangang.example", () -> null);
+            new BookpostComposer(Wire.SENDER, "hangang.example", "https://hangang.example", () -> null, null);
 
     @Test
     void the_service_sends_the_same_message_as_the_library() throws IOException {

@@ -17,8 +17,6 @@ public record ChangeConsent(boolean memberAsked, boolean excused, int lateDates)
     /** The field of the refusal that asks again. Its fault ends with the number of dates that would be late. */
     public static final String FIELD = "lateDates";
 
-    public static final ChangeConsent EXCUSED = new ChangeConsent(true, true, Integer.MAX_VALUE);
-
     /** Accepts whatever the change costs. */
     public static ChangeConsent of(boolean memberAsked) {
         return new ChangeConsent(memberAsked, false, Integer.MAX_VALUE);

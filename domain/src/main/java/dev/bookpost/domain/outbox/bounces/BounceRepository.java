@@ -34,11 +34,6 @@ public interface BounceRepository {
      */
     boolean add(UUID emailId, BounceType type, @Nullable String status, BounceDetails details);
 
-    /** Records a bounce without details. */
-    default boolean add(UUID emailId, BounceType type, @Nullable String status) {
-        return add(emailId, type, status, BounceDetails.NONE);
-    }
-
     /** Whether the email has a report of this type. */
     boolean has(UUID emailId, BounceType type);
 

@@ -37,9 +37,6 @@ public interface RelayCheck {
 
     record Result(Finding finding, Reply reply) {}
 
-    /** Tests the primary provider, with an email in this language. */
-    Result run(EmailAddress recipient, Locale language);
-
-    /** Tests the primary provider, and then the fallback if there is one. */
+    /** Tests the primary provider, and then the fallback if there is one, with an email in this language. */
     List<ProviderCheck> runAll(EmailAddress recipient, Locale language);
 }

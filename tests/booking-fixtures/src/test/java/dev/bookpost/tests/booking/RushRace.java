@@ -77,7 +77,7 @@ public final class RushRace {
     private RushRace(List<ServiceProcess> processes, HikariDataSource pool, long seed) {
         this.processes = processes;
         db = DSL.using(pool, SQLDialect.POSTGRES);
-        audit = new RaceAudit(db, new Database(pool).transactions(() -> {}));
+        audit = new RaceAudit(db, new Database(pool, null).transactions(() -> {}));
         random = new Random(seed);
         owner = addMember();
         db.execute("update member set role = 'OPERATOR' where id = ?::uuid", owner);

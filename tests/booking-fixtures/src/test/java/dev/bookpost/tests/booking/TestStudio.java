@@ -117,7 +117,7 @@ public final class TestStudio implements AutoCloseable {
         this.pool = pool;
         db = DSL.using(pool, SQLDialect.POSTGRES);
         db.execute("update studio set time_zone = 'UTC'");
-        transactions = new Database(pool).transactions(() -> {});
+        transactions = new Database(pool, null).transactions(() -> {});
         Passwords passwords = new PlainPasswords();
         Reminders reminders = new Reminders(clock);
         EmailAddress desk = new EmailAddress("desk@studio.example");

@@ -15,7 +15,7 @@ import org.simplejavamail.converter.EmailConverter;
 /** Composes the emails that are waiting in the outbox, as their recipient will see them. */
 public final class QueuedEmails {
     private static final BookpostComposer COMPOSER = new BookpostComposer(
-            new EmailAddress("hello@studio.example"), "studio.example", "https://studio.example", () -> null);
+            new EmailAddress("hello@studio.example"), "studio.example", "https://studio.example", () -> null, null);
 
     private QueuedEmails() {}
 

@@ -143,7 +143,7 @@ class EventFeedTest extends EventsFixture {
 
         try (HikariDataSource pool = TestDatabase.pool(TestDatabase.createEmpty("events_restored"))) {
             Restore.into(pool, directory.resolve("backup"));
-            EventFeed feed = new EventFeed(new Database(pool).transactions(() -> {}), CLOCK);
+            EventFeed feed = new EventFeed(new Database(pool, null).transactions(() -> {}), CLOCK);
             Member owner = STUDIO.operator.member();
             List<String> alerts = new ArrayList<>();
             new WebhookDelivery(feed, endpoint).deliverDue();

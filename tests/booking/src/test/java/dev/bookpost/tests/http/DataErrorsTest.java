@@ -22,7 +22,7 @@ class DataErrorsTest {
     void a_data_error_that_no_request_can_cause_keeps_its_cause() {
         Page.Request negativeLimit = new Page.Request(null, -5);
 
-        assertThatThrownBy(() -> new Database(TestDatabase.shared())
+        assertThatThrownBy(() -> new Database(TestDatabase.shared(), null)
                         .transactions(() -> {})
                         .call(tx -> tx.emails().suppressions().list(negativeLimit)))
                 .isInstanceOf(DataException.class)

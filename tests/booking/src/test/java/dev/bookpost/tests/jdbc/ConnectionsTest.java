@@ -54,7 +54,7 @@ class ConnectionsTest {
                         return db.fetch("select 1");
                     }))
                     .hasRootCauseInstanceOf(SocketTimeoutException.class);
-            Eventually.until(new Database(pool)::isWritable);
+            Eventually.until(new Database(pool, null)::isWritable);
         }
     }
 
@@ -96,9 +96,9 @@ class ConnectionsTest {
         String alter = "alter database " + database.value("select current_database()");
         database.execute(alter + " set default_transaction_read_only = on");
         try (HikariDataSource pool = Cli.pool(database.url(), 1)) {
-            assertThat(new Database(pool).isWritable()).isFalse();
+            assertThat(new Database(pool, null).isWritable()).isFalse();
             DATABASE.execute(alter + " reset all");
-            Eventually.until(new Database(pool)::isWritable);
+            Eventually.until(new Database(pool, null)::isWritable);
         }
     }
 

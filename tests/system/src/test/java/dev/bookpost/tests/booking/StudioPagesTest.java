@@ -71,7 +71,7 @@ class StudioPagesTest {
                 page = new Chromium(language.equals("en") ? 1280 : 390, true).as(owner);
                 staffPages(owner, database);
                 memberPages(owner, database);
-                Transactions transactions = new Database(pool).transactions(() -> {});
+                Transactions transactions = new Database(pool, null).transactions(() -> {});
                 changePages(owner, transactions);
                 emails(service, transactions);
             }

@@ -110,7 +110,7 @@ class RealServersTest {
                         Duration.ofMinutes(2), () -> service.recipients().containsAll(acknowledged));
             }
             try (HikariDataSource standby = Cli.pool(SystemServers.url(first), 1)) {
-                assertThat(new Database(standby).isWritable()).isFalse();
+                assertThat(new Database(standby, null).isWritable()).isFalse();
             }
         }
     }

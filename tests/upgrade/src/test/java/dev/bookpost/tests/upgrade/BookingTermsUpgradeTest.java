@@ -38,7 +38,7 @@ class BookingTermsUpgradeTest {
         String reminder = "email_outbox where kind = 'booking-reminder' and reference = '" + id + "'";
         try (HikariDataSource pool = Cli.pool(database.url(), 2)) {
             Migrations.migrate(pool);
-            Transactions transactions = new Database(pool).transactions(() -> {});
+            Transactions transactions = new Database(pool, null).transactions(() -> {});
             new Reminders(Clock.systemUTC()).refreshQueued(transactions, 100);
             assertThat(database.count(reminder)).isZero();
 

@@ -58,7 +58,7 @@ class Format6UpgradeTest {
     private static List<Topic> untoldTopics(Sql database, UUID resource) {
         Filter upcoming = new Filter(null, resource, null, Instant.now(), null);
         try (HikariDataSource pool = TestDatabase.pool(database.url())) {
-            return new Database(pool)
+            return new Database(pool, null)
                     .transactions(() -> {}).call(tx -> new Untold(tx, upcoming.from()).find(upcoming)).stream()
                             .flatMap(news -> news.topics().stream())
                             .toList();
@@ -74,7 +74,7 @@ class Format6UpgradeTest {
 
         try (HikariDataSource pool = TestDatabase.pool(release().loadUnshifted().url())) {
             Migrations.migrate(pool);
-            Untold.News news = new Database(pool)
+            Untold.News news = new Database(pool, null)
                     .transactions(() -> {})
                     .call(tx -> new Untold(tx, noticedAt)
                             .about(tx.bookings().find(booking).orElseThrow()))

@@ -8,6 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.persistence.studio.Database;
@@ -145,7 +146,9 @@ class Format9UpgradeTest extends Format8UpgradeTest {
             awaitState(database, copy, "SENT");
             assertThat(pages.open("/studio/day")).doesNotContain(entry);
 
-            new JooqOutboxStore(pool, null).bounces().add(UUID.fromString(copy), BounceType.SOFT, "5.7.26");
+            new JooqOutboxStore(pool, null)
+                    .bounces()
+                    .add(UUID.fromString(copy), BounceType.SOFT, "5.7.26", BounceDetails.NONE);
 
             assertThat(pages.open("/studio/day")).contains(entry);
         }
@@ -247,7 +250,7 @@ class Format9UpgradeTest extends Format8UpgradeTest {
             Eventually.until(() -> database.count("member where email = '" + newcomer + "'") == 0);
 
             Instant monthAgo = Instant.now().minus(Duration.ofDays(30));
-            List<Member> stillToErase = new Database(pool)
+            List<Member> stillToErase = new Database(pool, null)
                     .transactions(() -> {})
                     .call(tx -> tx.members().lockForgotten(monthAgo, 100));
             assertThat(stillToErase).noneMatch(member -> member.email().value().equals(former));

@@ -22,8 +22,6 @@ import java.util.UUID;
  */
 record UndeliveredResults(List<UUID> ids, List<LossCause> causes, boolean isCut) {
 
-    static final UndeliveredResults NONE = new UndeliveredResults(List.of(), List.of(), false);
-
     static UndeliveredResults find(Visit visit, EmailQuery query, LossFilter filter, int limit) {
         List<UUID> ids = new ArrayList<>();
         Map<LossCause, Integer> counts = new LinkedHashMap<>();
