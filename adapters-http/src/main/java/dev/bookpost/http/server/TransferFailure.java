@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Why reading a request or writing a response failed. Jetty wraps the same causes in several kinds of exception. */
 @NullMarked
-public enum TransferFailure {
+enum TransferFailure {
     /** The client stalled or disconnected. */
     CLIENT_GONE,
     /** The client sent a body that cannot be parsed. */
@@ -21,7 +21,7 @@ public enum TransferFailure {
     INTERNAL;
 
     /** Classifies an exception by its causes. */
-    public static TransferFailure of(Throwable failure) {
+    static TransferFailure of(Throwable failure) {
         List<Throwable> causes = Causes.of(failure);
         if (causes.stream().anyMatch(TransferFailure::isLostConnection)) {
             return CLIENT_GONE;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * revision, which stays the same when attendance is marked or its day is closed.
  */
 @NullMarked
-public final class UncachedBookings extends Handler.Wrapper {
+final class UncachedBookings extends Handler.Wrapper {
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
         boolean isConditional = request.getHeaders().contains(HttpHeader.IF_NONE_MATCH)

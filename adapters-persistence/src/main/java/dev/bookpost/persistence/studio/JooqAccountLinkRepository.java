@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The links among a member's tokens. */
 @NullMarked
-public record JooqAccountLinkRepository(DSLContext db) implements AccountLinkRepository {
+record JooqAccountLinkRepository(DSLContext db) implements AccountLinkRepository {
     @Override
     public void revokeAllExcept(Member member, String token) {
         db.deleteFrom(MEMBER_TOKEN)

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** API tokens in PostgreSQL. */
 @NullMarked
-public record JooqApiTokenRepository(DSLContext db) implements ApiTokenRepository {
+record JooqApiTokenRepository(DSLContext db) implements ApiTokenRepository {
     private static final SqlTemplate FIND = withOwners(API_TOKEN.DIGEST.eq(SqlTemplate.parameter(API_TOKEN.DIGEST)));
     private static final SqlTemplate ALL = withOwners(DSL.noCondition());
 

@@ -39,7 +39,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
-public record JooqBookingRepository(DSLContext db) implements BookingRepository {
+record JooqBookingRepository(DSLContext db) implements BookingRepository {
 
     @Override
     public void add(Booking booking, Resource resource) {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 @NullMarked
-public record JooqCallRepository(DSLContext db) implements CallRepository {
+record JooqCallRepository(DSLContext db) implements CallRepository {
     static final Set<Topic> TOPICS_OF_EVERY_RELEASE = EnumSet.range(Topic.CANCELLED, Topic.DETAILS);
 
     static final Condition IS_LIVE = BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name());

@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The event feed in PostgreSQL. It relies on READ COMMITTED, to see the positions that the last lock holder assigned. */
 @NullMarked
-public record JooqEventRepository(DSLContext db) implements EventRepository {
+record JooqEventRepository(DSLContext db) implements EventRepository {
     private static final List<Field<?>> WRITTEN = List.of(
             STUDIO_EVENT.ID,
             STUDIO_EVENT.TYPE,

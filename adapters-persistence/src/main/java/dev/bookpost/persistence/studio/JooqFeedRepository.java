@@ -14,7 +14,7 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
-public record JooqFeedRepository(DSLContext db) implements FeedRepository {
+record JooqFeedRepository(DSLContext db) implements FeedRepository {
     @Override
     public void put(Feed feed, String token) {
         var row = new CalendarFeedRecord(

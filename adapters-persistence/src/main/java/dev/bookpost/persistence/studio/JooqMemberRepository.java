@@ -40,7 +40,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
-public record JooqMemberRepository(DSLContext db) implements MemberRepository {
+record JooqMemberRepository(DSLContext db) implements MemberRepository {
 
     private static final int MOST_TOKENS = 20;
     private static final SqlTemplate LOCK = new SqlTemplate(SQL.select(MEMBER.fields())
@@ -354,7 +354,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
                 member.emailConfirmed(), null, null, null);
     }
 
-    public static Member toMember(MemberRecord row) {
+    static Member toMember(MemberRecord row) {
         return new Member(
                 row.getId(), new EmailAddress(row.getEmail()), row.getEmailConfirmed(), row.getName(), row.getPhone(),
                 Locale.forLanguageTag(row.getLocale()), ZoneId.of(row.getTimeZone()), Role.valueOf(row.getRole()),

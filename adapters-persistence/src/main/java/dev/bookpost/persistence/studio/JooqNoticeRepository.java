@@ -38,7 +38,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 @NullMarked
-public record JooqNoticeRepository(DSLContext db) implements NoticeRepository {
+record JooqNoticeRepository(DSLContext db) implements NoticeRepository {
     private static final Table<?> BOOKING_AND_RECORDS = BOOKING.leftJoin(BOOKING_NOTICE)
             .on(BOOKING_NOTICE.BOOKING_ID.eq(BOOKING.ID))
             .leftJoin(RESOURCE_REVISION)

@@ -19,7 +19,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
-public record JooqPassLedger(DSLContext db) implements PassLedger {
+record JooqPassLedger(DSLContext db) implements PassLedger {
     @Override
     public void update(Pass pass) {
         db.update(MEMBER_PASS)

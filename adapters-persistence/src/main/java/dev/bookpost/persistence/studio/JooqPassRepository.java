@@ -20,7 +20,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
-public record JooqPassRepository(DSLContext db) implements PassRepository {
+record JooqPassRepository(DSLContext db) implements PassRepository {
     static final Field<Integer> USED = used(MEMBER_PASS).as("used");
 
     private static final SqlTemplate OF_MEMBER = new SqlTemplate(

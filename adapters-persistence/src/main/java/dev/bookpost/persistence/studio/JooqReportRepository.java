@@ -15,7 +15,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
-public record JooqReportRepository(DSLContext db) implements ReportRepository {
+record JooqReportRepository(DSLContext db) implements ReportRepository {
     @Override
     public List<Totals> startingIn(Slot period) {
         Condition confirmed = BOOKING.STATUS.eq(Status.CONFIRMED.name());

@@ -44,7 +44,7 @@ import org.jooq.Record;
 import org.jooq.ResultQuery;
 import org.jooq.SelectConditionStep;
 
-public record JooqResourceRepository(DSLContext db) implements ResourceRepository {
+record JooqResourceRepository(DSLContext db) implements ResourceRepository {
 
     private static final TypeReference<Map<String, String>> TEXTS = new TypeReference<>() {};
     private static final TypeReference<List<Closure>> CLOSURES = new TypeReference<>() {};

@@ -19,7 +19,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
-public record JooqScheduleRepository(DSLContext db) implements ScheduleRepository {
+record JooqScheduleRepository(DSLContext db) implements ScheduleRepository {
     private static final Duration LONGEST_DAY = Duration.ofHours(25);
 
     @Override

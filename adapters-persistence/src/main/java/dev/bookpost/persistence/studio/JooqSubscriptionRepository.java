@@ -17,7 +17,7 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
-public record JooqSubscriptionRepository(DSLContext db) implements SubscriptionRepository {
+record JooqSubscriptionRepository(DSLContext db) implements SubscriptionRepository {
     private static final SqlTemplate SUBSCRIBERS = new SqlTemplate(SQL.select(STAFF_SUBSCRIPTION.MEMBER_ID)
             .from(STAFF_SUBSCRIPTION)
             .where(STAFF_SUBSCRIPTION.TOPIC.eq(parameter(STAFF_SUBSCRIPTION.TOPIC))));

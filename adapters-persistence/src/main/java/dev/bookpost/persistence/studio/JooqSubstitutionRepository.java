@@ -13,7 +13,7 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
-public record JooqSubstitutionRepository(DSLContext db) implements SubstitutionRepository {
+record JooqSubstitutionRepository(DSLContext db) implements SubstitutionRepository {
     @Override
     public List<Substitution> during(Slot period) {
         return db.fetch(TEACHER_SUBSTITUTION, overlaps(period))

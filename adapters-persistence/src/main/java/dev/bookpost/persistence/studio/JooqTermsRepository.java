@@ -24,7 +24,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
-public record JooqTermsRepository(DSLContext db) implements TermsRepository {
+record JooqTermsRepository(DSLContext db) implements TermsRepository {
 
     private static final Field<UUID[]> IDS = DSL.param("ids", UUID[].class);
     private static final SqlTemplate FIND = new SqlTemplate(SqlTemplate.SQL

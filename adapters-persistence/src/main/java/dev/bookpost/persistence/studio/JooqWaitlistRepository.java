@@ -36,7 +36,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 @NullMarked
-public record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
+record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
 
     private static final Field<Integer> POSITION = position();
     private static final Field<Instant> FROM = DSL.param("from", Instant.class);

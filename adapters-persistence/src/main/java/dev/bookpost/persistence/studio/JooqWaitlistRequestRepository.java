@@ -12,7 +12,7 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
-public record JooqWaitlistRequestRepository(DSLContext db) implements WaitlistRequestRepository {
+record JooqWaitlistRequestRepository(DSLContext db) implements WaitlistRequestRepository {
     @Override
     public void save(UUID memberId, WaitlistRequest request) {
         WaitlistRequestRecord row = new WaitlistRequestRecord(

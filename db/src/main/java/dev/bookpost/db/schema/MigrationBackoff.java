@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The growing pauses of a migration that is blocked by a lock. The application's queries run during them. */
 @NullMarked
-public final class MigrationBackoff {
+final class MigrationBackoff {
 
     private static final int MAX_SECONDS = 30;
 
@@ -15,12 +15,12 @@ public final class MigrationBackoff {
     private int seconds = 1;
 
     /** Takes the class in whose name the warnings are logged. */
-    public MigrationBackoff(Class<?> logger) {
+    MigrationBackoff(Class<?> logger) {
         this.logger = logger;
     }
 
     /** Logs a warning, and returns when it is time to try again. */
-    public void pause() {
+    void pause() {
         LogFactory.getLog(logger)
                 .warn("The migration is blocked by a backup or another long transaction. Retrying in " + seconds
                         + " s.");

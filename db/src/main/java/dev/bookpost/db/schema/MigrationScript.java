@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * @param from the version that the database has, which is 0 without the outbox's tables
  */
 @NullMarked
-public record MigrationScript(MigrationFolder folder, String from, List<MigrationInfo> pending) {
+record MigrationScript(MigrationFolder folder, String from, List<MigrationInfo> pending) {
 
     private static final String EMPTY = "0";
 
@@ -51,7 +51,7 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
      *
      * @throws FlywayException if an applied migration differs from this release's
      */
-    public static MigrationScript of(MigrationFolder folder, MigrationInfoService history) {
+    static MigrationScript of(MigrationFolder folder, MigrationInfoService history) {
         String from = EMPTY;
         List<MigrationInfo> pending = new ArrayList<>();
         for (MigrationInfo migration : history.all()) {
@@ -69,12 +69,12 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
     }
 
     /** Whether the database has none of the outbox's migrations. */
-    public boolean isFirst() {
+    boolean isFirst() {
         return from.equals(EMPTY);
     }
 
     /** Returns the opening comment. Takes how to apply the script, and the grants for the placeholder {@code APP_USER}. */
-    public String header(String howToApply, List<String> grants) {
+    String header(String howToApply, List<String> grants) {
         String text = """
                 Migrates the tables of Bookpost's outbox from version %s to version %s.
                 It skips migrations that are already applied.
@@ -91,7 +91,7 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
     }
 
     /** Returns the statements that create the history table, unless it exists. */
-    public String createHistory(String table) {
+    String createHistory(String table) {
         String index = "\"" + table + "_s_idx\"";
         boolean isMysql = folder == MigrationFolder.MYSQL; // which has no "create index if not exists"
         String end = isMysql
@@ -101,18 +101,18 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
     }
 
     /** Returns a condition that is true if the history has this migration. */
-    public String appliedCondition(String table, String version) {
+    String appliedCondition(String table, String version) {
         return quoted(
                 "exists (select 1 from \"%s\" where \"version\" = '%s' and \"success\")".formatted(table, version));
     }
 
     /** Returns what to say if the database is older than the version that this script starts from. MySQL can show 64 characters. */
-    public String tooOldMessage() {
+    String tooOldMessage() {
         return "First apply the script that migrates the outbox to version " + from;
     }
 
     /** Returns the pending migrations. The function returns the SQL of one. */
-    public String migrations(Function<MigrationInfo, String> sqlOf) {
+    String migrations(Function<MigrationInfo, String> sqlOf) {
         return pending.stream()
                 .map(migration -> "\n-- " + migration.getScript() + "\n\n"
                         + sqlOf.apply(migration).strip() + "\n")
@@ -120,7 +120,7 @@ public record MigrationScript(MigrationFolder folder, String from, List<Migratio
     }
 
     /** Returns the statements that record the migrations. They come last, so that an interrupted script can be applied again. */
-    public String recordInHistory(String table) {
+    String recordInHistory(String table) {
         String name = '"' + table + '"';
         StringBuilder sql = new StringBuilder("\n-- The migration history\n\n");
         if (folder != MigrationFolder.POSTGRESQL) { // where a failure leaves no row

@@ -8,15 +8,14 @@ import org.jspecify.annotations.NullMarked;
 
 /** What a migration on PostgreSQL has in common with the script for a DBA, so that the two cannot differ. */
 @NullMarked
-public final class PostgresMigrations {
+final class PostgresMigrations {
 
-    public static final String FIRST_OUTBOX_SCRIPT = "V1__outbox.sql";
+    static final String FIRST_OUTBOX_SCRIPT = "V1__outbox.sql";
 
     private PostgresMigrations() {}
 
     /** Configures Flyway for a folder under {@code db/}, inside the connection's open transaction. */
-    public static FluentConfiguration flyway(Connection connection, String folder, String historyTable)
-            throws SQLException {
+    static FluentConfiguration flyway(Connection connection, String folder, String historyTable) throws SQLException {
         return Flyway.configure(PostgresMigrations.class.getClassLoader())
                 .dataSource(NestedConnection.dataSource(connection))
                 .locations("classpath:db/" + folder)
@@ -27,7 +26,7 @@ public final class PostgresMigrations {
     }
 
     /** Returns a script as it runs. The first one loses its ALTER ROLE, which would impose our timeout on every user of the role. */
-    public static String outboxScript(String file) {
+    static String outboxScript(String file) {
         String script = MigrationFolder.POSTGRESQL.read(file);
         return file.equals(FIRST_OUTBOX_SCRIPT)
                 ? script.replaceFirst("(?s)-- A frozen process.*?end \\$\\$;\\s*", "")

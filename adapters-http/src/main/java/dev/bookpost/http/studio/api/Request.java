@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What many requests have in common. */
-public record Request(Context ctx) {
+record Request(Context ctx) {
 
     private static final String BEARER = "Bearer ";
     private static final int SESSION_LENGTH = Token.randomText().length();
@@ -41,7 +41,7 @@ public record Request(Context ctx) {
     }
 
     /** @throws Refusal if nobody is signed in */
-    public Member member(UseCases useCases) {
+    Member member(UseCases useCases) {
         if (ApiToken.isSecret(token())) {
             return TokenAccess.authenticate(ctx, useCases.apiTokens(), token());
         }
@@ -51,7 +51,7 @@ public record Request(Context ctx) {
     }
 
     /** What of a list is asked for, by {@code cursor} and {@code limit}. */
-    public Page.Request page() {
+    Page.Request page() {
         int limit = requireNonNullElse(query("limit", Integer::valueOf), USUAL_LIMIT);
         new Faults().unless(limit >= 1 && limit <= MAX_LIMIT, "limit", "fault.limit").refuse();
         return new Page.Request(ctx.queryParam("cursor"), limit);
@@ -87,7 +87,7 @@ public record Request(Context ctx) {
         return new Problem("urn:bookpost:problem:" + code, code.replace('-', ' '), status, detail, List.of(), List.of());
     }
 
-    public static UUID id(Context ctx) {
+    static UUID id(Context ctx) {
         return ctx.pathParamAsClass("id", UUID.class).get();
     }
 

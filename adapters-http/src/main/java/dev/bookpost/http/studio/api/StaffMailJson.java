@@ -7,11 +7,11 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 
 /** A mail as operators see it, with what came of its latest attempt. */
-public record StaffMailJson(
+record StaffMailJson(
         @JsonUnwrapped @JsonIgnoreProperties({"seq", "reason"}) TrackedMail mail,
         Reason reasonCode, String lastError, Integer lastReplyCode, String reply) {
 
-    public static StaffMailJson of(TrackedMail mail) {
+    static StaffMailJson of(TrackedMail mail) {
         Attempt latest = mail.log().isEmpty() ? new Attempt(null, 0, null) : mail.log().getLast();
         boolean answered = latest.code() > 0;
         return new StaffMailJson(

@@ -15,13 +15,13 @@ import org.jspecify.annotations.NullMarked;
 
 /** Stores the state of alerts in PostgreSQL. */
 @NullMarked
-public final class JooqAlertRepository implements AlertRepository {
+final class JooqAlertRepository implements AlertRepository {
 
     private static final DayToSecond RESERVATION = DayToSecond.valueOf(StoreConventions.ALERT_RESERVATION);
 
     private final JdbcTransactions transactions;
 
-    public JooqAlertRepository(JdbcTransactions transactions) {
+    JooqAlertRepository(JdbcTransactions transactions) {
         this.transactions = transactions;
     }
 

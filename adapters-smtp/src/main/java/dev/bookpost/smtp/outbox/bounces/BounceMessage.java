@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An incoming message, split into its explanation, its machine-readable report and the original that it quotes. */
 @NullMarked
-public final class BounceMessage {
+final class BounceMessage {
 
     /** Reports and headers come first, so the rest of a long part is not read, nor are later parts of its kind. */
     private static final int MAX_PART_BYTES = 64 * 1024;
@@ -40,7 +40,7 @@ public final class BounceMessage {
     private final StringBuilder original = new StringBuilder();
     private Charset explanationCharset = UTF_8;
 
-    public BounceMessage(byte[] source) throws TooComplexException {
+    BounceMessage(byte[] source) throws TooComplexException {
         MimeSplitter splitter = new MimeSplitter(source);
         message = splitter.message();
         try {
@@ -102,17 +102,17 @@ public final class BounceMessage {
         }
     }
 
-    public String header(String name) throws MessagingException {
+    String header(String name) throws MessagingException {
         String values = requireNonNullElse(message.getHeader(name, ","), "");
         return values.substring(0, Math.min(values.length(), MimeSplitter.MAX_HEADER_LENGTH));
     }
 
-    public String subject() throws MessagingException {
+    String subject() throws MessagingException {
         return decode(header("Subject"));
     }
 
     /** Decodes the encoded words (RFC 2047) in a field. */
-    public static String decode(String field) {
+    static String decode(String field) {
         try {
             return MimeUtility.decodeText(field);
         } catch (UnsupportedEncodingException unknownCharset) {
@@ -121,7 +121,8 @@ public final class BounceMessage {
     }
 
     /** Returns when the reporting server got the email, or else when it wrote the report, which can be days later. */
-    public @Nullable Instant timeOfAttempt() throws MessagingException {
+    @Nullable
+    Instant timeOfAttempt() throws MessagingException {
         Instant arrival = parseDate(field(report(), "Arrival-Date"));
         return arrival != null ? arrival : parseDate(header("Date"));
     }
@@ -136,25 +137,25 @@ public final class BounceMessage {
         }
     }
 
-    public String explanation() {
+    String explanation() {
         return explanation.toString();
     }
 
-    public String report() {
+    String report() {
         return report.toString();
     }
 
-    public String original() {
+    String original() {
         return original.toString();
     }
 
-    public List<TrackingCode> trackingCodes() throws MessagingException {
+    List<TrackingCode> trackingCodes() throws MessagingException {
         return TrackingCode.findIn(
                 String.join("\n", original, report, explanation, header("In-Reply-To"), header("References")));
     }
 
     /** Returns a field of a block in header syntax, or an empty string. */
-    public static String field(String block, String name) throws MessagingException {
+    static String field(String block, String name) throws MessagingException {
         InternetHeaders fields =
                 new InternetHeaders(new ByteArrayInputStream(block.strip().getBytes(UTF_8)), true);
         return requireNonNullElse(fields.getHeader(name, null), "")

@@ -4,7 +4,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A message has too many headers, parts or levels to be read. */
 @NullMarked
-public final class TooComplexException extends Exception {
+final class TooComplexException extends Exception {
 
     TooComplexException(String message) {
         super(message);

@@ -20,12 +20,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-public record CanonicalMessage(List<String> headers, byte[] bodyHash) {
+record CanonicalMessage(List<String> headers, byte[] bodyHash) {
 
     private static final Pattern FIELD_END = Pattern.compile("\n(?![ \t])");
     private static final Pattern WHITESPACE = Pattern.compile("[ \t\r\n]+");
 
-    public static CanonicalMessage of(MimeMessage message) throws IOException, MessagingException {
+    static CanonicalMessage of(MimeMessage message) throws IOException, MessagingException {
         Scanner scanner = new Scanner();
         message.writeTo(scanner);
         List<String> headers = new ArrayList<>();
@@ -34,14 +34,14 @@ public record CanonicalMessage(List<String> headers, byte[] bodyHash) {
     }
 
     /** Returns the relaxed form of one header, which may be folded. */
-    public static String header(String field) {
+    static String header(String field) {
         int colon = field.indexOf(':') + 1;
         String name = WHITESPACE.matcher(field.substring(0, colon)).replaceAll("");
         String value = WHITESPACE.matcher(field.substring(colon)).replaceAll(" ");
         return name.toLowerCase(Locale.ROOT) + value.replaceAll("\\A | \\z", "");
     }
 
-    public static MessageDigest sha256() {
+    static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

@@ -28,7 +28,7 @@ import org.simplejavamail.api.email.EmailPopulatingBuilder;
  * @param hasLeadingDot whether a line starts with a dot, which SMTP must escape
  */
 @NullMarked
-public record EncodedBody(String type, String otherHeaders, List<byte[]> content, boolean hasLeadingDot) {
+record EncodedBody(String type, String otherHeaders, List<byte[]> content, boolean hasLeadingDot) {
     /** Neither Base64 nor quoted-printable can produce this. */
     private static final String BOUNDARY_PREFIX = "=_bookpost_";
 
@@ -41,7 +41,7 @@ public record EncodedBody(String type, String otherHeaders, List<byte[]> content
      *
      * @param keepsBase64 whether its texts stay in Base64, instead of each getting its {@link TextEncoding}
      */
-    public static Optional<EncodedBody> takeFrom(EmailPopulatingBuilder email, boolean keepsBase64) throws IOException {
+    static Optional<EncodedBody> takeFrom(EmailPopulatingBuilder email, boolean keepsBase64) throws IOException {
         if (!qualifies(email)) {
             return Optional.empty();
         }
@@ -151,7 +151,7 @@ public record EncodedBody(String type, String otherHeaders, List<byte[]> content
     }
 
     /** Puts this body in place of the placeholder, in a message whose changes have been saved. */
-    public void restoreIn(MimeMessage message) throws MessagingException {
+    void restoreIn(MimeMessage message) throws MessagingException {
         message.setDataHandler(new EncodedBodyHandler(this));
         message.setHeader("Content-Type", type);
     }

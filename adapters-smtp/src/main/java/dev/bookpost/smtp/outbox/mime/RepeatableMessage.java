@@ -19,12 +19,12 @@ import org.jspecify.annotations.NullMarked;
  * contents are the same.
  */
 @NullMarked
-public final class RepeatableMessage {
+final class RepeatableMessage {
 
     private RepeatableMessage() {}
 
     /** Changes a message whose changes have been saved. */
-    public static void replaceRandomValues(MimeMessage message, Mail mail) throws IOException, MessagingException {
+    static void replaceRandomValues(MimeMessage message, Mail mail) throws IOException, MessagingException {
         // The tracking id is generated after the contents are written, so they cannot imitate a delimiter.
         String seed = mail.id() + "/" + mail.trackingId();
         replaceIn(message, UUID.nameUUIDFromBytes(seed.getBytes(UTF_8)).toString());

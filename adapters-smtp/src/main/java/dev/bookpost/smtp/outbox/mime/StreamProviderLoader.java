@@ -23,17 +23,17 @@ import org.jspecify.annotations.NullMarked;
  * system property, which would affect the whole application.
  */
 @NullMarked
-public final class StreamProviderLoader extends ClassLoader {
+final class StreamProviderLoader extends ClassLoader {
 
     private static final String SERVICE_FILE = "META-INF/services/jakarta.mail.util.StreamProvider";
     private static final URL PROVIDER_NAME = inMemory(FastStreams.class.getName());
 
-    public StreamProviderLoader() {
+    StreamProviderLoader() {
         super(ContextLoader.suitable());
     }
 
     /** Runs the work with this as the context class loader of the current thread. */
-    public <T> T call(Supplier<T> work) {
+    <T> T call(Supplier<T> work) {
         return ContextLoader.call(this, work);
     }
 

@@ -15,7 +15,7 @@ import org.simplejavamail.api.email.EmailPopulatingBuilder;
 
 /** The transfer encoding of a text, as Jakarta Mail would choose it. Spam filters penalise Base64 where it is not needed. */
 @NullMarked
-public enum TextEncoding {
+enum TextEncoding {
     SEVEN_BIT("7bit"),
     QUOTED_PRINTABLE("quoted-printable"),
     BASE64("base64");
@@ -33,7 +33,7 @@ public enum TextEncoding {
     }
 
     /** Ends the lines of the email's texts with CRLF, so that they arrive the same in every encoding. */
-    public static void normalizeLines(EmailPopulatingBuilder email) {
+    static void normalizeLines(EmailPopulatingBuilder email) {
         Optional.ofNullable(email.getText()).map(TextEncoding::withCrLf).ifPresent(email::withPlainText);
         Optional.ofNullable(email.getTextHTML()).map(TextEncoding::withCrLf).ifPresent(email::withHTMLText);
     }
@@ -43,7 +43,7 @@ public enum TextEncoding {
     }
 
     /** Chooses the encoding of each text in a message that Simple Java Mail has built. Attachments keep theirs. */
-    public static void chooseIn(Part part) throws IOException, MessagingException {
+    static void chooseIn(Part part) throws IOException, MessagingException {
         if (part.isMimeType("multipart/*") && part.getContent() instanceof Multipart parts) {
             for (int i = 0; i < parts.getCount(); i++) {
                 chooseIn(parts.getBodyPart(i));

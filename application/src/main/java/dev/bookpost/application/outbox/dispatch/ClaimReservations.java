@@ -13,14 +13,14 @@ import org.jspecify.annotations.NullMarked;
 
 /** The memory that one claim has reserved. Closing it releases whatever was not handed over to a leased email. */
 @NullMarked
-public final class ClaimReservations implements ClaimLimits, AutoCloseable {
+final class ClaimReservations implements ClaimLimits, AutoCloseable {
 
     private final MemoryBudget budget;
     private final Set<UUID> skippedIds;
     private final Map<UUID, Long> reserved = new HashMap<>();
     private final Set<UUID> tooLarge = new HashSet<>();
 
-    public ClaimReservations(MemoryBudget budget, Set<UUID> skippedIds) {
+    ClaimReservations(MemoryBudget budget, Set<UUID> skippedIds) {
         this.budget = budget;
         this.skippedIds = skippedIds;
     }
@@ -50,12 +50,12 @@ public final class ClaimReservations implements ClaimLimits, AutoCloseable {
         return Admission.LOAD;
     }
 
-    public boolean isTooLarge(UUID id) {
+    boolean isTooLarge(UUID id) {
         return tooLarge.contains(id);
     }
 
     /** Returns the bytes that are reserved for the email. The caller must release them. */
-    public long handOver(UUID id) {
+    long handOver(UUID id) {
         return requireNonNullElse(reserved.remove(id), 0L);
     }
 

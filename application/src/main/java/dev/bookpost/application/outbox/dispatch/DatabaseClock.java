@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * an email's log. The estimate is corrected only when a claim contradicts it, which keeps events in their order.
  */
 @NullMarked
-public final class DatabaseClock implements InstantSource {
+final class DatabaseClock implements InstantSource {
 
     private final LongSupplier clock;
 
@@ -18,12 +18,12 @@ public final class DatabaseClock implements InstantSource {
     private volatile Instant origin = Instant.EPOCH;
 
     /** Takes a monotonic clock in nanoseconds. */
-    public DatabaseClock(LongSupplier clock) {
+    DatabaseClock(LongSupplier clock) {
         this.clock = clock;
     }
 
     /** Takes a time that the database read between {@code askedAt}, on the monotonic clock, and now. */
-    public void adjust(Instant readAt, long askedAt) {
+    void adjust(Instant readAt, long askedAt) {
         Instant earliest = readAt.minusNanos(clock.getAsLong());
         Instant latest = readAt.minusNanos(askedAt);
         if (origin.isBefore(earliest)) {

@@ -17,37 +17,37 @@ import org.jspecify.annotations.NullMarked;
  * 28 MiB, at most 256 MiB).
  */
 @NullMarked
-public final class MemoryBudget {
+final class MemoryBudget {
 
     /** Composing an email takes about five times its size, and the application needs the rest of the heap. */
     private static final int HEAP_DIVISOR = 32;
 
     /** Emails up to this size have a budget of their own, so that one slow attachment does not hold up HTML emails. */
-    public static final int MEDIUM_BYTES = 512 * 1024;
+    static final int MEDIUM_BYTES = 512 * 1024;
 
     private final long limit;
     private final long largestEmail;
     private long usedByMedium;
     private long usedByLarge;
 
-    public MemoryBudget(long heapBytes) {
+    MemoryBudget(long heapBytes) {
         limit = heapBytes / HEAP_DIVISOR;
         largestEmail = new SizeLimits(heapBytes).maxStoredBytes();
     }
 
-    public long largestEmail() {
+    long largestEmail() {
         return largestEmail;
     }
 
     /** Returns the size up to which every email would be admitted now. */
-    public synchronized int maxBytes() {
+    synchronized int maxBytes() {
         if (usedByMedium >= limit) {
             return ClaimLimits.SMALL_BYTES;
         }
         return usedByLarge >= limit ? MEDIUM_BYTES : Integer.MAX_VALUE;
     }
 
-    public synchronized boolean tryReserve(long bytes) {
+    synchronized boolean tryReserve(long bytes) {
         if ((bytes <= MEDIUM_BYTES ? usedByMedium : usedByLarge) >= limit) {
             return false;
         }
@@ -56,12 +56,12 @@ public final class MemoryBudget {
     }
 
     /** Releases what was reserved for one email. */
-    public synchronized void release(long bytes) {
+    synchronized void release(long bytes) {
         add(bytes, -bytes);
     }
 
     /** Releases everything, including what was reserved for an email that an error has lost. */
-    public synchronized void clear() {
+    synchronized void clear() {
         usedByMedium = 0;
         usedByLarge = 0;
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The commonest replies for each reason, among the newest dead emails. */
-public record DeadReplies(List<TrackedMail> sample) {
+record DeadReplies(List<TrackedMail> sample) {
     private static final int SAMPLE = 200;
     private static final int MOST_SHOWN = 3;
 
@@ -18,7 +18,7 @@ public record DeadReplies(List<TrackedMail> sample) {
     }
 
     /** Returns each reply with its number of emails, or only as an example if the sample lacks some of the group. */
-    public List<String> describe(Overview.DeadGroup group, Visit visit) {
+    List<String> describe(Overview.DeadGroup group, Visit visit) {
         List<TrackedMail> emails = sample.stream()
                 .filter(email -> email.reason() == group.reason())
                 .toList();
