@@ -200,7 +200,6 @@ public final class OutboxConsole {
          * Returns the console.
          *
          * @throws IllegalStateException unless exactly one way to sign in was chosen
-         * @throws UnsupportedOperationException if the outbox has a store of its own that is no {@link OutboxStore}
          */
         public OutboxConsole build() {
             if ((gate == null) != isBehindOwnLogin) {

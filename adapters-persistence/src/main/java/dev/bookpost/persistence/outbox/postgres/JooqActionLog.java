@@ -1,8 +1,10 @@
 package dev.bookpost.persistence.outbox.postgres;
 
-import static dev.bookpost.persistence.generated.Tables.*;
+import static dev.bookpost.persistence.generated.Tables.EMAIL;
+import static dev.bookpost.persistence.generated.Tables.OUTBOX_ACT;
 import static org.jooq.Records.mapping;
-import static org.jooq.impl.DSL.*;
+import static org.jooq.impl.DSL.coalesce;
+import static org.jooq.impl.DSL.select;
 
 import dev.bookpost.domain.outbox.actions.LogEntry;
 import dev.bookpost.domain.outbox.actions.LoggedAction;

@@ -68,7 +68,6 @@ public final class AesPayloadCipher implements PayloadCipher {
         return pieces.toString();
     }
 
-    /** @hidden */
     @Override
     public String editMessage(String json, UnaryOperator<String> edit) {
         Matcher message = ENCRYPTED_MESSAGE.matcher(json);

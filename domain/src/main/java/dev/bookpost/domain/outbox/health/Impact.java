@@ -63,8 +63,10 @@ public enum Impact {
 
     /** A healthy report alone proves nothing, because an idle dispatcher or a Kafka publisher has not tried the mail server. */
     private static boolean isAnotherSending(Stats stats, ProblemRepository problems, Instant now) {
-        if (problems.heartbeats().stream().noneMatch(each -> each.state().isUp())
-                || !problems.hasSentAfter(stats.relay().since())) {
+        Instant since = stats.relay().since();
+        if (since == null
+                || problems.heartbeats().stream().noneMatch(each -> each.state().isUp())
+                || !problems.hasSentAfter(since)) {
             return false;
         }
         boolean isNothingLeftBehind = stats.due() + stats.published() == 0
