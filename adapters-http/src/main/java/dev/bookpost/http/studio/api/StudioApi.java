@@ -5,7 +5,7 @@ import dev.bookpost.http.server.Limits;
 import io.javalin.config.RoutesConfig;
 import org.jspecify.annotations.NullMarked;
 
-/** The API routes of the optional studio features. */
+/** Lists the API's routes beyond members, resources and bookings. */
 @NullMarked
 public record StudioApi(UseCases useCases, Limits limits, String publicUrl) {
     /**

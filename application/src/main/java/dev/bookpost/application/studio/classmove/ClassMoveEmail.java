@@ -92,7 +92,7 @@ final class ClassMoveEmail {
             new NewsEmails(locks, now).send(member, calledOff);
             return;
         }
-        calledOff.forEach(untold::settle);
+        calledOff.forEach(untold::markTold);
         if (member.hasEmail()) {
             enqueue(locks, resource, member, now);
         }

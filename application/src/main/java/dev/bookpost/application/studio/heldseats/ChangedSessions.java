@@ -101,7 +101,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
                 carried = carried.closedDuring(after.sessionAt(successor.newStart()), now);
             }
         }
-        successors.removeIf(this::isSettled);
+        successors.removeIf(this::isFinished);
         return new Plan(carried, List.copyOf(successors));
     }
 
@@ -218,7 +218,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
     }
 
     /** Whether the class meets at the old time again, and no cancellation has moved away from it. */
-    private boolean isSettled(Successor successor) {
+    private boolean isFinished(Successor successor) {
         return isSession(successor.oldStart())
                 && (!successor.cancelled() || successor.oldStart().equals(successor.newStart()));
     }

@@ -62,7 +62,7 @@ public record CurrentDetailsEmail(BookingLocks locks, Predicate<Member> waitsFor
             sendWithNews(booking, member);
         }
         tx.calls().followLatestEmail(member.id(), booking.id());
-        new ReplacedEmails(tx, List.of(booking), now).settle();
+        new ReplacedEmails(tx, List.of(booking), now).close();
     }
 
     boolean isCalledOff(Booking booking) {
@@ -86,7 +86,7 @@ public record CurrentDetailsEmail(BookingLocks locks, Predicate<Member> waitsFor
                         : booking,
                 member,
                 missed);
-        news.ifPresent(untold::settle);
+        news.ifPresent(untold::markTold);
         tx.calls().follow(member, booking.id(), untoldChanges);
     }
 

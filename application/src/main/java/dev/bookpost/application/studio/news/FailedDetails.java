@@ -62,7 +62,7 @@ public record FailedDetails(BookingLocks locks, Predicate<Member> waitsForAddres
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(date -> date.details().seriesId()))
                 .values()
-                .forEach(dates -> new ReplacedEmails(tx, dates, now).settle());
+                .forEach(dates -> new ReplacedEmails(tx, dates, now).close());
     }
 
     /** An email about several dates refers to the first, and has the series as its group. */

@@ -68,7 +68,7 @@ public record NewsEmails(BookingLocks locks, Instant now) {
                                     .flatMap(date -> date.changes().stream())
                                     .toList());
         }
-        news.forEach(new Untold(tx, now)::settle);
+        news.forEach(new Untold(tx, now)::markTold);
     }
 
     /** Says that a booking's time is called off, whether or not its member has been told before. */

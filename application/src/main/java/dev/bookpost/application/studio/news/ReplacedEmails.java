@@ -20,10 +20,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Settles the failed emails that an email with the current details has replaced, so that no operator resends them.
+ * Closes the failed emails that an email with the current details has replaced, so that no operator resends them.
  *
  * <p>Suppose that Ann's confirmation bounces, and the desk corrects her address and emails the details. The confirmation is then
- * dismissed, or discarded if it is dead. An email about several dates is settled only once each of them has a newer one.
+ * dismissed, or discarded if it is dead. An email about several dates is closed only once each of them has a newer one.
  */
 @NullMarked
 final class ReplacedEmails {
@@ -52,17 +52,17 @@ final class ReplacedEmails {
                 .toList();
     }
 
-    void settle() {
+    void close() {
         List<TrackedMail> replaced = emails.stream()
                 .filter(email -> CurrentDetailsEmail.hasFailed(email) || wentToOldAddress(email))
                 .filter(this::isReplaced)
                 .toList();
         if (!replaced.isEmpty()) {
-            settle(tx.emails().resends(), replaced);
+            close(tx.emails().resends(), replaced);
         }
     }
 
-    private void settle(ResendRepository store, List<TrackedMail> replaced) {
+    private void close(ResendRepository store, List<TrackedMail> replaced) {
         Set<UUID> locked = store.lock(replaced.stream().map(TrackedMail::id).toList());
         List<UUID> dead = replaced.stream()
                 .filter(email -> email.state() == MailState.DEAD)

@@ -165,7 +165,7 @@ public record Untold(Transaction tx, Instant now) {
     }
 
     /** Records that the news has been emailed, listed or told. Its resource must be locked. */
-    public void settle(News news) {
+    public void markTold(News news) {
         Known known = news.known();
         List<Topic> told = news.topics();
         Known updated = new Known(

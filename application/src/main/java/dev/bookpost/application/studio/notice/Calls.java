@@ -42,7 +42,7 @@ public record Calls(Transactions transactions, Clock clock) {
                 tx.resources().lockWithShared(resources);
                 untold.find(near).stream()
                         .filter(news -> ids.contains(news.id()))
-                        .forEach(untold::settle);
+                        .forEach(untold::markTold);
             }
             tx.calls().close(memberId, ids);
         });

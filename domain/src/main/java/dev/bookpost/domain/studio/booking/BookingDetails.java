@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the optional studio features record about a booking.
+ * What series, passes and attendance record about a booking.
  *
  * @param offered the seat is held for someone from the waitlist who has not accepted it yet
  * @param waived staff excused a no-show or late cancellation, which returns the visit to the pass

@@ -134,7 +134,7 @@ final class HoursParser {
                     .orElse(DAWN);
             readings.add(parseSpan(part, uses24Hours, earliest, sessionMinutes));
         }
-        List<Span> spans = settle(readings);
+        List<Span> spans = resolve(readings);
         if (spans.size() > MAX_SPANS) {
             throw new IllegalArgumentException("Too many openings in one day");
         }
@@ -142,7 +142,7 @@ final class HoursParser {
     }
 
     /** For example, the second span of {@code 9:00-9:45, 9:45-10:30} is in the morning, and so the first is too. */
-    private static List<Span> settle(List<Reading> readings) {
+    private static List<Span> resolve(List<Reading> readings) {
         for (int i = 0; i < readings.size(); i++) {
             Reading reading = readings.get(i);
             if (readings.stream().skip(i + 1L).anyMatch(reading::isSettledBy)) {

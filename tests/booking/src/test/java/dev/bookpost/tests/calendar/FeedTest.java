@@ -1,4 +1,4 @@
-package dev.bookpost.tests.feed;
+package dev.bookpost.tests.calendar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

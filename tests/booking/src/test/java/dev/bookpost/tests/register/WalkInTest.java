@@ -1,4 +1,4 @@
-package dev.bookpost.tests.attendance;
+package dev.bookpost.tests.register;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
