@@ -2,6 +2,7 @@ package dev.bookpost.tests.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.tests.architecture.ProductionClasses;
 import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Tests column of "Where to change what" in CONTRIBUTING.md leads to every feature's tests. */
+/** A feature's tests are found by the name of its package, or else through "Where to change what" in CONTRIBUTING.md. */
 class WhereToChangeTest {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final Pattern IN_FEATURE_PACKAGE = Pattern.compile("/dev/bookpost/tests/(\\w+)/");
@@ -51,8 +52,12 @@ class WhereToChangeTest {
     }
 
     @Test
-    void every_package_of_tests_is_in_a_row() {
-        List<String> named = rows.stream().flatMap(row -> testsOf(row).stream()).toList();
+    void every_package_of_tests_is_named_after_its_code_or_is_in_a_row() {
+        List<String> named = Stream.concat(
+                        rows.stream().flatMap(row -> testsOf(row).stream()),
+                        ProductionClasses.ALL.stream()
+                                .flatMap(type -> Stream.of(type.getPackageName().split("[.]"))))
+                .toList();
 
         assertThat(featurePackages())
                 .isNotEmpty()
