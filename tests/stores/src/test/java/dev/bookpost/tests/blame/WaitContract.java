@@ -157,7 +157,7 @@ abstract class WaitContract extends StoreFixture {
         List<UUID> party =
                 Stream.generate(() -> waiting(new Wait("QUOTA", 7))).limit(3).toList();
         UUID other = waiting(new Wait("QUOTA", 8));
-        UUID retried = waiting(new Wait("QUOTA", Wait.NOT_HELD));
+        waiting(new Wait("QUOTA", Wait.NOT_HELD));
 
         assertThat(Stream.generate(() -> waits(all -> all.wake(7, 7, 2))).limit(3))
                 .containsExactly(2, 1, 0);
