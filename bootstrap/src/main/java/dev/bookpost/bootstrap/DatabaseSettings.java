@@ -50,6 +50,8 @@ public class DatabaseSettings {
             description = "Settings file, with lines such as BOOKPOST_HTTP_PORT=8080.")
     public Path config;
 
+    private boolean usesMigrationUrl;
+
     /** For commands that run beside the service. */
     HikariDataSource open() throws IOException {
         if (dbUrl == null && !hasEmbeddedData()) {
@@ -62,6 +64,7 @@ public class DatabaseSettings {
     HikariDataSource openAsOwner() throws IOException {
         if (dbMigrateUrl != null) {
             dbUrl = dbMigrateUrl;
+            usesMigrationUrl = true;
         }
         return openOrCreate();
     }
@@ -130,6 +133,9 @@ public class DatabaseSettings {
             for (SchemaPart part : partsOfEmbeddedOutbox) {
                 Migrator.migrateInSchema(migrationSource(), outboxSchema, part);
             }
+        }
+        if (!usesMigrationUrl) { // or the service's own role would be reported
+            Migrator.warnAboutOtherRoles(dataSource("BOOKPOST_DB_URL", dbUrl), outboxSchema);
         }
     }
 

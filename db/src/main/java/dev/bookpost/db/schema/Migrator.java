@@ -29,9 +29,13 @@ public final class Migrator {
 
     private Migrator() {}
 
-    /** Creates or upgrades only the outbox, in a schema of its own. The schema is created if it is missing. */
+    /**
+     * Creates or upgrades only the outbox, in a schema of its own. The schema is created if it is missing. Logs a warning
+     * if default privileges let other roles use it.
+     */
     public static void migrateOutbox(DataSource database, String schema) {
         migrateInSchema(database, schema, SchemaPart.OUTBOX);
+        warnAboutOtherRoles(database, schema);
     }
 
     /** Lets the role of {@code user} read and write the outbox's tables, but no others in their schema. */
@@ -49,6 +53,16 @@ public final class Migrator {
                 }
             }
         });
+    }
+
+    /**
+     * Logs a warning for each role that can use Bookpost's tables through default privileges, with the fix.
+     *
+     * @param database connects as the role that the application runs as
+     * @param schema null for the default schema
+     */
+    public static void warnAboutOtherRoles(DataSource database, @Nullable String schema) {
+        UnintendedGrants.warn(database, schema);
     }
 
     /** Applies one part of the migrations to the given schema, which is created if it is missing. */

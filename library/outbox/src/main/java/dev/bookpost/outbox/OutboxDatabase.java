@@ -131,6 +131,8 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
     private OutboxStore open(Detected database, boolean migrate, @Nullable DataSource privileged) {
         if (migrate) {
             migrate(database, privileged);
+        } else if (database.kind() == DatabaseKind.POSTGRESQL) {
+            Migrator.warnAboutOtherRoles(dataSource, schema);
         }
         return DeferredPort.store(connection -> store(database), this::ping);
     }

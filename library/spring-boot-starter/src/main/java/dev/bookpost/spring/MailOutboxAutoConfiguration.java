@@ -134,7 +134,6 @@ public class MailOutboxAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(MailOutbox.class)
-    @SuppressWarnings("deprecation") // This type can be injected under either name.
     JdbcMailOutbox bookpostMailOutbox(
             OutboxConnections connections, MailSenders senders, OutboxActivation activation, ApplicationContext context)
             throws SQLException {

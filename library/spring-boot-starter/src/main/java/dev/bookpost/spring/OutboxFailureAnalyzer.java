@@ -19,7 +19,6 @@ import org.springframework.core.env.Environment;
 @NullMarked
 final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
 
-    @SuppressWarnings("deprecation") // Applications may still inject the earlier name.
     private static final Set<Class<?>> OUTBOX_BEANS =
             Set.of(TransactionalOutbox.class, MailOutbox.class, JdbcMailOutbox.class);
 

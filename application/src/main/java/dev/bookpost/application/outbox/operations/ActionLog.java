@@ -17,13 +17,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ActionLog(OperatorTransactions transactions, Operator operator) {
 
-    /** The name under which the setup pages know this action. */
-    public static final class OtherChange {
-        public static final LoggedAction TESTED = LoggedAction.TESTED;
-
-        private OtherChange() {}
-    }
-
     /** Adds an entry in this operator's name. */
     public void add(LoggedAction action) {
         operator.requireMayChange();

@@ -43,7 +43,6 @@ class SpringPropertiesTest {
         Released.assertKept("spring-properties.txt", entries);
     }
 
-    @SuppressWarnings("deprecation") // The bean must still be found under its earlier name.
     private void addDefaults() {
         try (var context = start(List.of(), builder -> builder.gateway(new FakeGateway()))) {
             entries.add("by default: dispatch="

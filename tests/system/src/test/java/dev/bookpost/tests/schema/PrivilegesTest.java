@@ -40,6 +40,21 @@ class PrivilegesTest {
     }
 
     @Test
+    void the_service_warns_about_default_privileges_until_its_advice_is_followed() {
+        grantByDefault("public");
+        database.execute("create table email_templates (theirs int)");
+        Cli.on(database.url(), "migrate").succeeded();
+        Cli.on(database.url(), "migrate").succeeded();
+        assertThat(log.messages()).hasSize(2).allMatch(warning -> warning.startsWith("The database role " + role));
+
+        followAdvice();
+        Cli.on(database.url(), "migrate").succeeded();
+
+        assertThat(log.messages()).isEmpty();
+        assertThat(reachable()).containsExactly("email_templates");
+    }
+
+    @Test
     void granting_the_outbox_leaves_out_the_booking_tables_beside_it() {
         Cli.on(database.url(), "migrate").succeeded();
         try (HikariDataSource owner = Cli.pool(database.url(), 1);
@@ -48,6 +63,23 @@ class PrivilegesTest {
         }
 
         assertThat(reachable()).contains("email_outbox").doesNotContain("member", "booking");
+    }
+
+    @Test
+    void the_library_warns_too() {
+        database.execute("create schema \"Mail Room\"; grant usage on schema \"Mail Room\" to " + role);
+        grantByDefault("\"Mail Room\"");
+        try (HikariDataSource pool = Cli.pool(database.url(), 1)) {
+            Migrator.migrateOutbox(pool, "Mail Room");
+            assertThat(log.messages()).singleElement().asString().contains(role, "outbox_enqueue");
+
+            followAdvice();
+            assertThat(reachable()).isEmpty();
+            database.execute("alter default privileges in schema \"Mail Room\" revoke all on functions from " + role);
+            database.execute("grant execute on function \"Mail Room\".outbox_enqueue to " + role);
+            Migrator.migrateOutbox(pool, "Mail Room");
+        }
+        assertThat(log.messages()).as("an explicit grant is intended").isEmpty();
     }
 
     @Test
@@ -100,6 +132,12 @@ class PrivilegesTest {
             database.execute(
                     "alter default privileges in schema %s grant all on %s to %s".formatted(schema, objects, role));
         }
+    }
+
+    private void followAdvice() {
+        String warning = log.messages().getFirst();
+        database.execute(warning.substring(warning.indexOf("REVOKE")));
+        log.events.clear();
     }
 
     private List<String> reachable() {

@@ -2,11 +2,11 @@ package dev.bookpost.http.studio.pages.settings;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.outbox.operations.ActionLog;
 import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.application.studio.member.Profile;
 import dev.bookpost.application.studio.resource.ResourceForm;
 import dev.bookpost.application.studio.resource.StudioForm;
+import dev.bookpost.domain.outbox.actions.LoggedAction;
 import dev.bookpost.domain.outbox.providers.ProviderCheck;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.refusal.Refusal;
@@ -151,7 +151,7 @@ public record SetupPages(Pages pages) {
     private void sendTest(Context ctx, Form form) {
         Member operator = pages.member(form.page());
         pages.useCases().staffOperations().as(operator, operations -> {
-            operations.log().add(ActionLog.OtherChange.TESTED);
+            operations.log().add(LoggedAction.TESTED);
             return true;
         });
         List<ProviderCheck> checks = pages.useCases().mails().checkProviders(operator);
