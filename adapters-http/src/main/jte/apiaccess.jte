@@ -1,4 +1,4 @@
-@import dev.bookpost.domain.studio.token.ApiToken
+@import dev.bookpost.domain.studio.apitoken.ApiToken
 @import dev.bookpost.http.studio.pages.settings.ApiAccessPage
 @import java.util.UUID
 @param ApiAccessPage.View view

@@ -1,6 +1,6 @@
 @import dev.bookpost.application.studio.importing.ImportChoices
 @import dev.bookpost.http.studio.csv.ColumnMeaning
-@import dev.bookpost.http.studio.pages.directory.ImportPreview
+@import dev.bookpost.http.studio.pages.memberdirectory.ImportPreview
 @param ImportPreview view
 !{var page = view.form().page();}
 !{var input = view.input();}

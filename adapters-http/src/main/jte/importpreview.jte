@@ -1,5 +1,5 @@
 @import dev.bookpost.application.studio.importing.ImportPlan
-@import dev.bookpost.http.studio.pages.directory.ImportPreview
+@import dev.bookpost.http.studio.pages.memberdirectory.ImportPreview
 @param ImportPreview view
 !{var page = view.form().page();}
 !{var plan = view.plan();}

@@ -3,7 +3,7 @@
 @import dev.bookpost.http.studio.pages.Look
 @import dev.bookpost.http.studio.pages.PassRow
 @import dev.bookpost.http.studio.pages.console.ServiceConsole
-@import dev.bookpost.http.studio.pages.directory.MemberPage
+@import dev.bookpost.http.studio.pages.memberdirectory.MemberPage
 @param MemberPage.View view
 !{var form = view.form();}
 !{var page = form.page();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.studio.pages.directory.MemberListPage
+@import dev.bookpost.http.studio.pages.memberdirectory.MemberListPage
 @param MemberListPage.View view
 !{var form = view.form();}
 !{var page = form.page();}

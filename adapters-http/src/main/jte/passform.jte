@@ -1,4 +1,4 @@
-@import dev.bookpost.http.studio.pages.directory.MemberPage
+@import dev.bookpost.http.studio.pages.memberdirectory.MemberPage
 @param MemberPage.View view
 !{var form = view.newPassForm();}
 !{var page = form.page();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.http.studio.pages.directory.PassListPage
+@import dev.bookpost.http.studio.pages.memberdirectory.PassListPage
 @param PassListPage.View view
 !{var page = view.form().page();}
 @template.screen(form = view.form(), title = page.text("pass.list"), content = @`

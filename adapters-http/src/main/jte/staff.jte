@@ -1,4 +1,4 @@
-@import dev.bookpost.http.studio.pages.directory.StaffPage
+@import dev.bookpost.http.studio.pages.memberdirectory.StaffPage
 @param StaffPage.View view
 !{var form = view.form();}
 !{var page = form.page();}

@@ -1,4 +1,4 @@
-@import dev.bookpost.domain.outbox.actions.LogEntry
+@import dev.bookpost.domain.outbox.actionlog.LogEntry
 @import dev.bookpost.http.outbox.console.visit.Words
 @param Words words
 @param LogEntry act

@@ -1,3 +1,11 @@
+-- Later migrations call the procedure below as the tables' owner, so no other role may create it.
+do $$
+begin
+    if not pg_has_role((select relowner from pg_class where oid = 'email_outbox'::regclass), 'usage') then
+        raise insufficient_privilege using message = 'must be owner of table email_outbox';
+    end if;
+end $$;
+
 -- Some hosted services grant every new table and function to the roles of a public API, which could then read and enqueue emails.
 --
 -- This procedure takes those grants away from the named tables, views and "security definer" functions of the current schema, and

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.health.MailFlow;
 import dev.bookpost.domain.outbox.providers.RelayCheck;
 import dev.bookpost.domain.outbox.resend.ResendRefusal;

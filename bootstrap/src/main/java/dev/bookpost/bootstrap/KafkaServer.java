@@ -1,6 +1,6 @@
 package dev.bookpost.bootstrap;
 
-import dev.bookpost.kafka.local.LocalKafka;
+import dev.bookpost.kafka.embedded.LocalKafka;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

@@ -3,9 +3,9 @@ package dev.bookpost.persistence.studio;
 import static dev.bookpost.persistence.generated.Tables.API_TOKEN;
 import static dev.bookpost.persistence.generated.Tables.MEMBER;
 
+import dev.bookpost.domain.studio.apitoken.ApiToken;
+import dev.bookpost.domain.studio.apitoken.ApiTokenRepository;
 import dev.bookpost.domain.studio.member.Role;
-import dev.bookpost.domain.studio.token.ApiToken;
-import dev.bookpost.domain.studio.token.ApiTokenRepository;
 import dev.bookpost.persistence.generated.tables.records.ApiTokenRecord;
 import dev.bookpost.persistence.generated.tables.records.MemberRecord;
 import dev.bookpost.persistence.jdbc.ResultRow;

@@ -5,9 +5,9 @@ import static dev.bookpost.persistence.generated.Tables.BOOKING_TERMS;
 import static dev.bookpost.persistence.generated.Tables.CLOSURE_CHECK;
 import static dev.bookpost.persistence.generated.Tables.RESOURCE_ARCHIVE;
 
-import dev.bookpost.domain.studio.terms.BookingTerms;
-import dev.bookpost.domain.studio.terms.BookingTerms.Mark;
-import dev.bookpost.domain.studio.terms.TermsRepository;
+import dev.bookpost.domain.studio.changepolicy.BookingTerms;
+import dev.bookpost.domain.studio.changepolicy.BookingTerms.Mark;
+import dev.bookpost.domain.studio.changepolicy.TermsRepository;
 import dev.bookpost.persistence.jdbc.ResultRow;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Instant;

@@ -19,8 +19,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 class ReadOnlyConnectionsTest {
 
-    private static final SQLException READ_ONLY =
-            new SQLException("cannot execute UPDATE in a read-only transaction", "25006");
+    private final SQLException readOnly = new SQLException("cannot execute UPDATE in a read-only transaction", "25006");
 
     /** The driver's connections on which the work has failed. */
     private final Set<Connection> used = new HashSet<>();
@@ -54,7 +53,7 @@ class ReadOnlyConnectionsTest {
             failWith(pool, lender, new SQLException("duplicate key", "23505"));
             assertThat(countEnded()).isZero();
 
-            failWith(pool, lender, READ_ONLY);
+            failWith(pool, lender, readOnly);
 
             assertThat(countEnded()).isEqualTo(3);
         }
@@ -66,7 +65,7 @@ class ReadOnlyConnectionsTest {
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setUrl(Sql.emptyDatabase().url());
         try (Connection only = database.getConnection()) {
-            failWith(database, work -> work.run(only), READ_ONLY);
+            failWith(database, work -> work.run(only), readOnly);
 
             assertThat(Jdbc.query(only, "select 1")).containsExactly("1");
         }

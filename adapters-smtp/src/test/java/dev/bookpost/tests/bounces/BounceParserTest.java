@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.groups.Tuple;
@@ -26,13 +25,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BounceParserTest {
 
-    private static final Function<BounceReport, Tuple> CLAIM =
-            report -> tuple(report.recipient(), report.type(), report.status(), report.codes());
-
     private static final String ANN = "ann@mail.example";
 
     private static List<BounceReport> parse(String message) throws IOException {
         return BounceParser.parse(new ByteArrayInputStream(message.getBytes(UTF_8)));
+    }
+
+    private static Tuple claimOf(BounceReport report) {
+        return tuple(report.recipient(), report.type(), report.status(), report.codes());
     }
 
     @ParameterizedTest
@@ -49,7 +49,7 @@ class BounceParserTest {
     void only_a_missing_address_is_hard(String action, String status, BounceType type) throws IOException {
         TrackingCode code = new TrackingCode(UUID.randomUUID(), UUID.randomUUID());
         assertThat(parse(Reports.bounce("<Ann@Mail.example>", action, status, "Message-ID: <" + code.text() + "@x>")))
-                .extracting(CLAIM)
+                .map(BounceParserTest::claimOf)
                 .containsExactly(tuple(ANN, type, status, List.of(code)));
     }
 
@@ -65,7 +65,7 @@ class BounceParserTest {
     @CsvSource({"abuse, COMPLAINT", "not-spam, NONE", "auth-failure, NONE"})
     void not_all_feedback_is_a_complaint(String feedback, BounceType type) throws IOException {
         assertThat(parse(Reports.complaint(feedback, "To: " + ANN)))
-                .extracting(CLAIM)
+                .map(BounceParserTest::claimOf)
                 .containsExactly(tuple(ANN, type, null, List.of()));
     }
 
@@ -144,7 +144,9 @@ class BounceParserTest {
         for (String report : List.of(
                 Reports.bounce(ANN, "failed", "\nDiagnostic-Code: smtp; 550 " + words, "Subject: spam"),
                 Reports.text("mailer-daemon@mx.example", "failure notice", ANN + ": 550 " + words))) {
-            assertThat(parse(report)).extracting(CLAIM).containsExactly(tuple(ANN, BounceType.SOFT, status, List.of()));
+            assertThat(parse(report))
+                    .map(BounceParserTest::claimOf)
+                    .containsExactly(tuple(ANN, BounceType.SOFT, status, List.of()));
         }
     }
 

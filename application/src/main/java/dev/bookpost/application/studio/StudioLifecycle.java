@@ -1,11 +1,11 @@
 package dev.bookpost.application.studio;
 
+import dev.bookpost.application.studio.attendance.LateCancellations;
 import dev.bookpost.application.studio.booking.BookingNotifications;
 import dev.bookpost.application.studio.booking.Reminders;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
 import dev.bookpost.application.studio.notice.StaffNotifications;
 import dev.bookpost.application.studio.pass.PassCharges;
-import dev.bookpost.application.studio.register.LateCancellations;
 import dev.bookpost.application.studio.timetable.TeacherChangeEmails;
 import dev.bookpost.application.studio.waitlist.WaitlistPriority;
 import dev.bookpost.application.studio.waitlist.WaitlistPromotion;

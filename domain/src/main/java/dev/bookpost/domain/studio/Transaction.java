@@ -2,9 +2,11 @@ package dev.bookpost.domain.studio;
 
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.Outbox;
+import dev.bookpost.domain.studio.apitoken.ApiTokenRepository;
 import dev.bookpost.domain.studio.booking.BookingRepository;
 import dev.bookpost.domain.studio.booking.ResourceRepository;
 import dev.bookpost.domain.studio.calendar.FeedRepository;
+import dev.bookpost.domain.studio.changepolicy.TermsRepository;
 import dev.bookpost.domain.studio.events.EventRepository;
 import dev.bookpost.domain.studio.member.AccountLinkRepository;
 import dev.bookpost.domain.studio.member.DirectoryRepository;
@@ -15,10 +17,8 @@ import dev.bookpost.domain.studio.notice.SubscriptionRepository;
 import dev.bookpost.domain.studio.pass.PassLedger;
 import dev.bookpost.domain.studio.pass.PassRepository;
 import dev.bookpost.domain.studio.report.ReportRepository;
-import dev.bookpost.domain.studio.terms.TermsRepository;
 import dev.bookpost.domain.studio.timetable.ScheduleRepository;
 import dev.bookpost.domain.studio.timetable.SubstitutionRepository;
-import dev.bookpost.domain.studio.token.ApiTokenRepository;
 import dev.bookpost.domain.studio.waitlist.WaitlistRepository;
 import dev.bookpost.domain.studio.waitlist.WaitlistRequestRepository;
 

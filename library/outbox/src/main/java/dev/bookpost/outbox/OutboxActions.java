@@ -11,7 +11,7 @@ import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.capture.MailPreview;
 import dev.bookpost.domain.outbox.resend.ResendRefusedException;
 import dev.bookpost.domain.outbox.store.OperatorRepository.DeadFilter;

@@ -1,8 +1,8 @@
 package dev.bookpost.bench;
 
+import dev.bookpost.domain.studio.apitoken.ApiToken;
 import dev.bookpost.domain.studio.hours.OpeningHours;
 import dev.bookpost.domain.studio.member.Token;
-import dev.bookpost.domain.studio.token.ApiToken;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.bookpost.application.outbox.runtime.Running;
-import dev.bookpost.kafka.local.LocalKafka;
+import dev.bookpost.kafka.embedded.LocalKafka;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;

@@ -2,7 +2,7 @@ package dev.bookpost.http.studio.api;
 
 import dev.bookpost.application.studio.UseCases;
 import dev.bookpost.application.studio.booking.BookingRequest;
-import dev.bookpost.application.studio.facts.BookingView;
+import dev.bookpost.application.studio.bookingfacts.BookingView;
 import dev.bookpost.domain.studio.booking.Created;
 import dev.bookpost.domain.studio.hours.BookingWindow;
 import dev.bookpost.domain.studio.member.Member;

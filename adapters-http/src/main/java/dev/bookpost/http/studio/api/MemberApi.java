@@ -3,9 +3,9 @@ package dev.bookpost.http.studio.api;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.studio.UseCases;
-import dev.bookpost.application.studio.directory.MemberDirectory;
 import dev.bookpost.application.studio.member.Members.Session;
 import dev.bookpost.application.studio.member.Profile;
+import dev.bookpost.application.studio.memberdirectory.MemberDirectory;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.refusal.Faults;
 import dev.bookpost.http.server.LimitedMembers;

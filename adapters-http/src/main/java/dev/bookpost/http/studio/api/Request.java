@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.studio.UseCases;
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.studio.apitoken.ApiToken;
 import dev.bookpost.domain.studio.booking.Created;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.member.Token;
@@ -11,7 +12,6 @@ import dev.bookpost.domain.studio.refusal.Faults;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
 import dev.bookpost.domain.studio.text.Texts;
-import dev.bookpost.domain.studio.token.ApiToken;
 import dev.bookpost.http.server.Json;
 import dev.bookpost.http.server.Limits;
 import dev.bookpost.http.server.Problem;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.bookpost.application.studio.UseCases;
 import dev.bookpost.application.studio.booking.ChangeConsent;
-import dev.bookpost.application.studio.facts.BookingView;
+import dev.bookpost.application.studio.bookingfacts.BookingView;
 import dev.bookpost.application.studio.lifecycle.Seats;
 import dev.bookpost.application.studio.series.SeriesConflicts;
 import dev.bookpost.application.studio.series.WeeklySeries;

@@ -1,6 +1,6 @@
 package dev.bookpost.http.studio.api;
 
-import dev.bookpost.application.studio.token.ApiTokens;
+import dev.bookpost.application.studio.apitoken.ApiTokens;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import io.javalin.http.Context;

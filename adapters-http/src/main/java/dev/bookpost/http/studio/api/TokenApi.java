@@ -3,10 +3,10 @@ package dev.bookpost.http.studio.api;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.studio.UseCases;
+import dev.bookpost.domain.studio.apitoken.ApiToken;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.refusal.Faults;
 import dev.bookpost.domain.studio.text.Typed;
-import dev.bookpost.domain.studio.token.ApiToken;
 import dev.bookpost.http.server.Limits;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.studio.UseCases;
-import dev.bookpost.application.studio.directory.MemberList;
+import dev.bookpost.application.studio.memberdirectory.MemberList;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;

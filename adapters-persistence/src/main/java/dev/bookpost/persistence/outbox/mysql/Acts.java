@@ -3,8 +3,8 @@ package dev.bookpost.persistence.outbox.mysql;
 import static dev.bookpost.persistence.outbox.mysql.generated.Tables.ACT;
 import static dev.bookpost.persistence.outbox.mysql.generated.Tables.EMAIL;
 
-import dev.bookpost.domain.outbox.actions.LogEntry;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LogEntry;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.persistence.outbox.sql.StoreConventions;
 import java.util.List;
 import java.util.Optional;

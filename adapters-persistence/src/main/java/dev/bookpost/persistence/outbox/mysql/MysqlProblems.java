@@ -12,7 +12,7 @@ import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.health.DelayRule;
 import dev.bookpost.domain.outbox.health.FailureStart;
 import dev.bookpost.domain.outbox.health.Heartbeat;

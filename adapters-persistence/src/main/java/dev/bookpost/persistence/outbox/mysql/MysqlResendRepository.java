@@ -12,7 +12,7 @@ import static dev.bookpost.persistence.outbox.mysql.generated.Tables.SUPPRESSION
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.contents.EncodedEmail;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.resend.ResendRefusal;

@@ -6,8 +6,8 @@ import static org.jooq.Records.mapping;
 import static org.jooq.impl.DSL.coalesce;
 import static org.jooq.impl.DSL.select;
 
-import dev.bookpost.domain.outbox.actions.LogEntry;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LogEntry;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.persistence.generated.tables.records.OutboxActRecord;
 import dev.bookpost.persistence.outbox.sql.StoreConventions;
 import java.util.List;

@@ -13,7 +13,7 @@ import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.resend.StoredContents;
 import dev.bookpost.persistence.outbox.sql.CopyPayload;

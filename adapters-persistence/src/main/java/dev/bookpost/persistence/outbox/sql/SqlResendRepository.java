@@ -5,7 +5,7 @@ import static dev.bookpost.persistence.outbox.sql.ResendTables.tableOf;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.resend.ResendRepository;

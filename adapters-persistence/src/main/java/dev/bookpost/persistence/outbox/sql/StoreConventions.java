@@ -3,7 +3,7 @@ package dev.bookpost.persistence.outbox.sql;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
 import dev.bookpost.domain.outbox.search.EmailQuery;
 import dev.bookpost.domain.outbox.search.InvalidCursorException;

@@ -1,6 +1,6 @@
 package dev.bookpost.application.outbox.blame;
 
-import dev.bookpost.application.outbox.waiting.HeldEmails;
+import dev.bookpost.application.outbox.heldemails.HeldEmails;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.store.WaitRepository;
 import dev.bookpost.domain.outbox.store.WaitRepository.Position;

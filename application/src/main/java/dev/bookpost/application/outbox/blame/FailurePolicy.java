@@ -4,7 +4,7 @@ import dev.bookpost.application.outbox.blame.Diagnosis.Verdict;
 import dev.bookpost.application.outbox.blame.Failure.Stage;
 import dev.bookpost.application.outbox.blame.FailureKind.Failover;
 import dev.bookpost.application.outbox.blame.FailureKind.Scope;
-import dev.bookpost.application.outbox.waiting.HeldEmails;
+import dev.bookpost.application.outbox.heldemails.HeldEmails;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;

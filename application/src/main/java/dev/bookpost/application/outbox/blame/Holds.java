@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.outbox.blame.FailureKind.Cost;
 import dev.bookpost.application.outbox.blame.FailureKind.Scope;
-import dev.bookpost.application.outbox.waiting.HeldEmails;
+import dev.bookpost.application.outbox.heldemails.HeldEmails;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;

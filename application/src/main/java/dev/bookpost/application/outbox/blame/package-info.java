@@ -61,7 +61,7 @@
  *   <li>{@link Fallback} moves the email to the other provider, if there is one and this one is down.
  * </ol>
  *
- * <p>The package {@code waiting} decides for how long held emails are put back, and wakes them. The package
+ * <p>The package {@code heldemails} decides for how long held emails are put back, and wakes them. The package
  * {@code pacing} slows sending after a rate limit.
  *
  * <h2>Three examples</h2>

@@ -1,6 +1,6 @@
 package dev.bookpost.application.outbox.console;
 
-import dev.bookpost.application.outbox.writes.WriteStatus;
+import dev.bookpost.application.outbox.writefailures.WriteStatus;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

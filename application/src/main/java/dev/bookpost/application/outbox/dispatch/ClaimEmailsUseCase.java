@@ -1,11 +1,11 @@
 package dev.bookpost.application.outbox.dispatch;
 
 import dev.bookpost.application.outbox.blame.PayloadFields;
+import dev.bookpost.application.outbox.heldemails.HeldEmails;
 import dev.bookpost.application.outbox.routing.ProviderAssignments;
-import dev.bookpost.application.outbox.waiting.HeldEmails;
-import dev.bookpost.application.outbox.writes.FailingClaims;
-import dev.bookpost.application.outbox.writes.IsolatedWrites;
-import dev.bookpost.application.outbox.writes.RowWriteException;
+import dev.bookpost.application.outbox.writefailures.FailingClaims;
+import dev.bookpost.application.outbox.writefailures.IsolatedWrites;
+import dev.bookpost.application.outbox.writefailures.RowWriteException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reply;

@@ -1,10 +1,10 @@
 package dev.bookpost.application.outbox.dispatch;
 
 import dev.bookpost.application.outbox.blame.FailurePolicy;
+import dev.bookpost.application.outbox.heldemails.HeldEmails;
 import dev.bookpost.application.outbox.routing.FallbackUse;
 import dev.bookpost.application.outbox.routing.ProviderAssignments;
 import dev.bookpost.application.outbox.routing.Route;
-import dev.bookpost.application.outbox.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.health.DispatcherReport;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElseGet;
 
 import dev.bookpost.application.outbox.blame.FailurePolicy;
 import dev.bookpost.application.outbox.pacing.Pacer;
-import dev.bookpost.application.outbox.writes.IsolatedWrites;
+import dev.bookpost.application.outbox.writefailures.IsolatedWrites;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;

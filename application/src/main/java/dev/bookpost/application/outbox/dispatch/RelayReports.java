@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.dispatch;
 
-import dev.bookpost.application.outbox.writes.IsolatedWrites;
-import dev.bookpost.application.outbox.writes.RowWriteException;
+import dev.bookpost.application.outbox.writefailures.IsolatedWrites;
+import dev.bookpost.application.outbox.writefailures.RowWriteException;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.health.DispatcherReport;

@@ -1,9 +1,9 @@
 package dev.bookpost.application.outbox.dispatch;
 
-import dev.bookpost.application.outbox.waiting.HeldEmails;
-import dev.bookpost.application.outbox.writes.IsolatedWrites;
-import dev.bookpost.application.outbox.writes.RowWriteException;
-import dev.bookpost.application.outbox.writes.UnwritableRows;
+import dev.bookpost.application.outbox.heldemails.HeldEmails;
+import dev.bookpost.application.outbox.writefailures.IsolatedWrites;
+import dev.bookpost.application.outbox.writefailures.RowWriteException;
+import dev.bookpost.application.outbox.writefailures.UnwritableRows;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;

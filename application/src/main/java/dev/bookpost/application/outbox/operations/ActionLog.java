@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.operations;
 
-import dev.bookpost.domain.outbox.actions.LogEntry;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LogEntry;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.store.OperatorTransactions;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.bookpost.application.outbox.operations;
 
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.bounces.SuppressedAddress;
 import dev.bookpost.domain.outbox.bounces.SuppressionRepository;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.CapturedEmail;
 import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.capture.MailPreview;
 import java.util.ArrayList;
 import java.util.List;

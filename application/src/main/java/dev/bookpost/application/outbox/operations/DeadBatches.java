@@ -5,7 +5,7 @@ import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.rules.RequeueRule;
 import dev.bookpost.domain.outbox.search.EmailQuery;
 import dev.bookpost.domain.outbox.store.OperatorRepository;

@@ -3,7 +3,7 @@ package dev.bookpost.application.outbox.operations;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Suppression;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.bounces.SuppressedAddress;
 import dev.bookpost.domain.outbox.replies.QuotedLinks;
 import dev.bookpost.domain.outbox.store.OperatorTransactions;

@@ -4,7 +4,7 @@ import dev.bookpost.application.outbox.operations.BulkCursor;
 import dev.bookpost.application.outbox.operations.Operations;
 import dev.bookpost.application.outbox.operations.Operator;
 import dev.bookpost.application.outbox.operations.RemovalLog;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.resend.ResendRefusedException;
 import dev.bookpost.domain.outbox.resend.ResendRepository;

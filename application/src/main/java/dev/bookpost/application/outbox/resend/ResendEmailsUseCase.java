@@ -7,7 +7,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.capture.MailPreview;
 import dev.bookpost.domain.outbox.resend.EmailOutline;
 import dev.bookpost.domain.outbox.resend.ResendRefusal;

@@ -1,8 +1,8 @@
 package dev.bookpost.application.outbox.routing;
 
 import dev.bookpost.application.outbox.blame.Decision;
+import dev.bookpost.application.outbox.heldemails.HeldEmails;
 import dev.bookpost.application.outbox.routing.Route.Availability;
-import dev.bookpost.application.outbox.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository.Assignment;

@@ -1,6 +1,6 @@
 package dev.bookpost.application.outbox.runtime;
 
-import dev.bookpost.application.outbox.writes.ContentKeeper;
+import dev.bookpost.application.outbox.resend.ContentKeeper;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;

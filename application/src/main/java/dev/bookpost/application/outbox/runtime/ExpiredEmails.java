@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.runtime;
 
 import dev.bookpost.application.outbox.dispatch.DispatchObserver;
-import dev.bookpost.application.outbox.writes.RowWriteException;
+import dev.bookpost.application.outbox.writefailures.RowWriteException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;

@@ -9,7 +9,7 @@ import dev.bookpost.application.outbox.alerts.WriteAlert;
 import dev.bookpost.application.outbox.bounces.ReadBouncesUseCase;
 import dev.bookpost.application.outbox.bounces.WatchedMailbox;
 import dev.bookpost.application.outbox.restore.RestoreCheck;
-import dev.bookpost.application.outbox.writes.WriteWatch;
+import dev.bookpost.application.outbox.writefailures.WriteWatch;
 import dev.bookpost.domain.outbox.health.AlertRepository;
 import dev.bookpost.domain.outbox.runtime.Batches;
 import dev.bookpost.domain.outbox.runtime.WriteFailure;

@@ -1,12 +1,12 @@
 package dev.bookpost.application.studio.booking;
 
 import dev.bookpost.application.studio.access.Access;
-import dev.bookpost.application.studio.facts.BookingView;
+import dev.bookpost.application.studio.bookingfacts.BookingView;
+import dev.bookpost.application.studio.changeemails.FailedDetails;
 import dev.bookpost.application.studio.heldseats.HeldSessions;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
 import dev.bookpost.application.studio.lifecycle.RequestRules;
-import dev.bookpost.application.studio.news.FailedDetails;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;

@@ -1,9 +1,9 @@
 package dev.bookpost.application.studio.booking;
 
 import dev.bookpost.application.studio.access.Access;
-import dev.bookpost.application.studio.facts.BookingFacts;
-import dev.bookpost.application.studio.facts.BookingView;
-import dev.bookpost.application.studio.facts.OwnOverlaps;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.BookingView;
+import dev.bookpost.application.studio.bookingfacts.OwnOverlaps;
 import dev.bookpost.application.studio.heldseats.HeldSessions;
 import dev.bookpost.application.studio.lifecycle.BookingEvent;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
@@ -16,12 +16,12 @@ import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.booking.BookingState.Status;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.changepolicy.BookingTerms;
+import dev.bookpost.domain.studio.changepolicy.ChangePolicy;
 import dev.bookpost.domain.studio.hours.BookingWindow;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
-import dev.bookpost.domain.studio.terms.BookingTerms;
-import dev.bookpost.domain.studio.terms.ChangePolicy;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.waitlist.Freed;
 import java.time.Clock;

@@ -3,7 +3,7 @@ package dev.bookpost.application.studio.booking;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.studio.access.Access;
-import dev.bookpost.application.studio.facts.BookingView;
+import dev.bookpost.application.studio.bookingfacts.BookingView;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.hours.BookingWindow;
 import dev.bookpost.domain.studio.member.Member;

@@ -1,16 +1,16 @@
 package dev.bookpost.application.studio.booking;
 
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.BookingView;
+import dev.bookpost.application.studio.bookingfacts.Remarks;
 import dev.bookpost.application.studio.emails.BookingEmails;
-import dev.bookpost.application.studio.facts.BookingFacts;
-import dev.bookpost.application.studio.facts.BookingView;
-import dev.bookpost.application.studio.facts.Remarks;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingState;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.changepolicy.ChangePolicy;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.pass.Pass;
-import dev.bookpost.domain.studio.terms.ChangePolicy;
 import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Clock;

@@ -3,8 +3,8 @@ package dev.bookpost.application.studio.booking;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.studio.access.Access;
-import dev.bookpost.application.studio.facts.BookingView;
-import dev.bookpost.application.studio.facts.OwnOverlaps;
+import dev.bookpost.application.studio.bookingfacts.BookingView;
+import dev.bookpost.application.studio.bookingfacts.OwnOverlaps;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.studio.Transaction;

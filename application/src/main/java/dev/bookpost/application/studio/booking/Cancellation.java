@@ -1,12 +1,12 @@
 package dev.bookpost.application.studio.booking;
 
-import dev.bookpost.application.studio.facts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingState;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.changepolicy.BookingTerms;
+import dev.bookpost.domain.studio.changepolicy.ChangePolicy;
 import dev.bookpost.domain.studio.member.Member;
-import dev.bookpost.domain.studio.terms.BookingTerms;
-import dev.bookpost.domain.studio.terms.ChangePolicy;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

@@ -2,8 +2,8 @@ package dev.bookpost.application.studio.booking;
 
 import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.application.studio.booking.Bookings.Wish;
-import dev.bookpost.application.studio.facts.BookingView;
-import dev.bookpost.application.studio.facts.OwnOverlaps;
+import dev.bookpost.application.studio.bookingfacts.BookingView;
+import dev.bookpost.application.studio.bookingfacts.OwnOverlaps;
 import dev.bookpost.application.studio.lifecycle.BookingEvent;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;

@@ -1,7 +1,7 @@
 package dev.bookpost.application.studio.booking;
 
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.application.studio.emails.BookingEmails;
-import dev.bookpost.application.studio.facts.BookingFacts;
 import dev.bookpost.application.studio.lifecycle.BookingEvent;
 import dev.bookpost.application.studio.lifecycle.BookingListener;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;

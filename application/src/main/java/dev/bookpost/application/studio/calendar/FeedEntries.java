@@ -2,8 +2,8 @@ package dev.bookpost.application.studio.calendar;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.bookpost.application.studio.directory.VisitBatches;
-import dev.bookpost.application.studio.facts.Remarks;
+import dev.bookpost.application.studio.bookingfacts.Remarks;
+import dev.bookpost.application.studio.memberdirectory.VisitBatches;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
@@ -14,9 +14,9 @@ import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.booking.SharedSchedule;
 import dev.bookpost.domain.studio.booking.Substitution;
 import dev.bookpost.domain.studio.booking.Visit;
+import dev.bookpost.domain.studio.changepolicy.ChangePolicy;
 import dev.bookpost.domain.studio.emails.CalendarEntry;
 import dev.bookpost.domain.studio.member.Member;
-import dev.bookpost.domain.studio.terms.ChangePolicy;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,8 +1,8 @@
 package dev.bookpost.application.studio.classmove;
 
+import dev.bookpost.application.studio.bookingfacts.OwnOverlaps;
 import dev.bookpost.application.studio.classmove.ClassMoves.Obstacle;
 import dev.bookpost.application.studio.classmove.ClassMoves.Result;
-import dev.bookpost.application.studio.facts.OwnOverlaps;
 import dev.bookpost.application.studio.heldseats.ChangedSessions;
 import dev.bookpost.application.studio.heldseats.MoveDecision;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;

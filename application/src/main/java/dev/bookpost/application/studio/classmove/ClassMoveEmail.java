@@ -1,12 +1,12 @@
 package dev.bookpost.application.studio.classmove;
 
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.Remarks;
+import dev.bookpost.application.studio.changeemails.NewsEmails;
+import dev.bookpost.application.studio.changeemails.Untold;
 import dev.bookpost.application.studio.classmove.ClassMoves.Obstacle;
 import dev.bookpost.application.studio.emails.BookingEmails;
-import dev.bookpost.application.studio.facts.BookingFacts;
-import dev.bookpost.application.studio.facts.Remarks;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
-import dev.bookpost.application.studio.news.NewsEmails;
-import dev.bookpost.application.studio.news.Untold;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.booking.Booking;

@@ -3,7 +3,7 @@ package dev.bookpost.application.studio.console;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.outbox.resend.ServiceEmails;
-import dev.bookpost.application.studio.facts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.resend.ResendRefusal;

@@ -1,8 +1,8 @@
 package dev.bookpost.application.studio.console;
 
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.Remarks;
 import dev.bookpost.application.studio.emails.OfferEmail;
-import dev.bookpost.application.studio.facts.BookingFacts;
-import dev.bookpost.application.studio.facts.Remarks;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.emails.BookingMails;
 import dev.bookpost.domain.studio.notice.Notice;

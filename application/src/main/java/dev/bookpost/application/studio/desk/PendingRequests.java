@@ -2,8 +2,8 @@ package dev.bookpost.application.studio.desk;
 
 import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.application.studio.booking.Approvals;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.application.studio.emails.BookingEmails;
-import dev.bookpost.application.studio.facts.BookingFacts;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;

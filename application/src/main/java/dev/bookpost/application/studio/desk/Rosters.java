@@ -107,8 +107,10 @@ public record Rosters(Transactions transactions, Clock clock) {
         Map<UUID, Member> members =
                 tx.members().byId(bookings.stream().map(Booking::memberId).toList());
         return bookings.stream()
-                .map(booking ->
-                        new Visit(booking, resources.apply(booking.resourceId()), members.get(booking.memberId())))
+                .map(booking -> new Visit(
+                        booking,
+                        resources.apply(booking.resourceId()),
+                        requireNonNull(members.get(booking.memberId()))))
                 .sorted(Comparator.comparing(
                                 (Visit visit) -> visit.booking().slot().start())
                         .thenComparing(visit -> visit.member().name(), Collator.getInstance(Locale.ROOT)))

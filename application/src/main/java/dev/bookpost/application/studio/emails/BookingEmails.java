@@ -1,19 +1,19 @@
 package dev.bookpost.application.studio.emails;
 
-import dev.bookpost.application.studio.facts.BookingFacts;
-import dev.bookpost.application.studio.facts.Remarks;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.Remarks;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingState.Status;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.changepolicy.BookingTerms.Mark;
+import dev.bookpost.domain.studio.changepolicy.ChangePolicy;
 import dev.bookpost.domain.studio.emails.BookingMails;
 import dev.bookpost.domain.studio.emails.BookingMails.Contents;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.notice.Notice;
 import dev.bookpost.domain.studio.profile.MailWords;
-import dev.bookpost.domain.studio.terms.BookingTerms.Mark;
-import dev.bookpost.domain.studio.terms.ChangePolicy;
 import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.domain.studio.text.Times;
 import dev.bookpost.domain.studio.time.Slot;

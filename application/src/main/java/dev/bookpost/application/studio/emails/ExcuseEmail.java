@@ -1,7 +1,7 @@
 package dev.bookpost.application.studio.emails;
 
-import dev.bookpost.application.studio.facts.BookingFacts;
-import dev.bookpost.application.studio.facts.Remarks;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.Remarks;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.booking.Booking;

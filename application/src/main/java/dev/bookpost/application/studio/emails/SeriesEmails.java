@@ -2,8 +2,8 @@ package dev.bookpost.application.studio.emails;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.bookpost.application.studio.facts.BookingFacts;
-import dev.bookpost.application.studio.facts.Remarks;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.Remarks;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingState;

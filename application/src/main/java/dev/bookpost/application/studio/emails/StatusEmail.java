@@ -1,6 +1,6 @@
 package dev.bookpost.application.studio.emails;
 
-import dev.bookpost.application.studio.facts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingState;

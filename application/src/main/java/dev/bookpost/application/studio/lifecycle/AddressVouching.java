@@ -1,7 +1,7 @@
 package dev.bookpost.application.studio.lifecycle;
 
 import dev.bookpost.domain.studio.booking.Booking;
-import dev.bookpost.domain.studio.terms.BookingTerms;
+import dev.bookpost.domain.studio.changepolicy.BookingTerms;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,7 +1,7 @@
 package dev.bookpost.application.studio.lifecycle;
 
+import dev.bookpost.application.studio.bookingfacts.OwnOverlaps;
 import dev.bookpost.application.studio.emails.SeriesEmails;
-import dev.bookpost.application.studio.facts.OwnOverlaps;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.booking.Booking;
@@ -11,11 +11,11 @@ import dev.bookpost.domain.studio.booking.BookingState;
 import dev.bookpost.domain.studio.booking.Occupancy;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.booking.UnitAssignment;
+import dev.bookpost.domain.studio.changepolicy.BookingTerms;
 import dev.bookpost.domain.studio.events.StudioEvent;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.domain.studio.refusal.Refusal;
-import dev.bookpost.domain.studio.terms.BookingTerms;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.waitlist.Freed;
 import dev.bookpost.domain.studio.waitlist.WaitlistEntry;

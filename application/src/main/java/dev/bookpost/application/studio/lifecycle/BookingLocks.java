@@ -2,15 +2,15 @@ package dev.bookpost.application.studio.lifecycle;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.bookpost.application.studio.facts.BookingFacts;
-import dev.bookpost.application.studio.facts.BookingView;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.BookingView;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.changepolicy.ChangePolicy;
 import dev.bookpost.domain.studio.events.StudioEvent;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.refusal.Refusal;
-import dev.bookpost.domain.studio.terms.ChangePolicy;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.waitlist.WaitlistEntry;
 import java.util.HashMap;

@@ -1,17 +1,17 @@
 package dev.bookpost.application.studio.lifecycle;
 
+import dev.bookpost.application.studio.bookingfacts.OwnOverlaps;
 import dev.bookpost.application.studio.emails.ExcuseEmail;
-import dev.bookpost.application.studio.facts.OwnOverlaps;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingDetails;
 import dev.bookpost.domain.studio.booking.BookingState;
 import dev.bookpost.domain.studio.booking.Occupancy;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.changepolicy.BookingTerms;
 import dev.bookpost.domain.studio.hours.BookingWindow;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
-import dev.bookpost.domain.studio.terms.BookingTerms;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Instant;
 import java.util.Collections;

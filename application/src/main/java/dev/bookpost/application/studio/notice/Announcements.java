@@ -1,11 +1,11 @@
 package dev.bookpost.application.studio.notice;
 
 import dev.bookpost.application.studio.access.Access;
+import dev.bookpost.application.studio.changeemails.NewsEmails;
+import dev.bookpost.application.studio.changeemails.Untold;
+import dev.bookpost.application.studio.changeemails.Untold.News;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
-import dev.bookpost.application.studio.news.NewsEmails;
-import dev.bookpost.application.studio.news.Untold;
-import dev.bookpost.application.studio.news.Untold.News;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;

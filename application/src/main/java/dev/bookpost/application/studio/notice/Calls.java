@@ -1,7 +1,7 @@
 package dev.bookpost.application.studio.notice;
 
 import dev.bookpost.application.studio.access.Access;
-import dev.bookpost.application.studio.news.Untold;
+import dev.bookpost.application.studio.changeemails.Untold;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.member.Member;

@@ -2,10 +2,10 @@ package dev.bookpost.application.studio.notice;
 
 import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.application.studio.booking.Approvals;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
+import dev.bookpost.application.studio.changeemails.CurrentDetailsEmail;
+import dev.bookpost.application.studio.changeemails.StoredCalls;
 import dev.bookpost.application.studio.emails.StatusEmail;
-import dev.bookpost.application.studio.facts.BookingFacts;
-import dev.bookpost.application.studio.news.CurrentDetailsEmail;
-import dev.bookpost.application.studio.news.StoredCalls;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.bounces.SuppressedAddress;
 import dev.bookpost.domain.studio.Transaction;

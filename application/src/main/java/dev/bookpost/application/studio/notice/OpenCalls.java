@@ -2,8 +2,8 @@ package dev.bookpost.application.studio.notice;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.studio.news.StoredCalls;
-import dev.bookpost.application.studio.news.Untold;
+import dev.bookpost.application.studio.changeemails.StoredCalls;
+import dev.bookpost.application.studio.changeemails.Untold;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.notice.CallRepository.Call;

@@ -1,7 +1,7 @@
 package dev.bookpost.application.studio.pass;
 
 import dev.bookpost.application.studio.booking.PassExtension;
-import dev.bookpost.application.studio.facts.MemberPasses;
+import dev.bookpost.application.studio.bookingfacts.MemberPasses;
 import dev.bookpost.application.studio.lifecycle.BookingEvent;
 import dev.bookpost.application.studio.lifecycle.BookingListener;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
@@ -11,10 +11,10 @@ import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingDetails;
 import dev.bookpost.domain.studio.booking.BookingState;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.changepolicy.BookingTerms;
 import dev.bookpost.domain.studio.pass.Pass;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
-import dev.bookpost.domain.studio.terms.BookingTerms;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bookpost.application.studio.resource;
 
-import dev.bookpost.application.studio.facts.Remarks;
+import dev.bookpost.application.studio.bookingfacts.Remarks;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.booking.Resource;

@@ -1,7 +1,7 @@
 package dev.bookpost.application.studio.series;
 
-import dev.bookpost.application.studio.facts.MemberPasses;
-import dev.bookpost.application.studio.facts.OwnOverlaps;
+import dev.bookpost.application.studio.bookingfacts.MemberPasses;
+import dev.bookpost.application.studio.bookingfacts.OwnOverlaps;
 import dev.bookpost.application.studio.heldseats.HeldSessions;
 import dev.bookpost.application.studio.lifecycle.RequestRules;
 import dev.bookpost.domain.studio.Transaction;

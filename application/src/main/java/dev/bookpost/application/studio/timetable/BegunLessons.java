@@ -4,7 +4,7 @@ import dev.bookpost.application.studio.availability.NoShows;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Resource;
-import dev.bookpost.domain.studio.terms.ChangePolicy;
+import dev.bookpost.domain.studio.changepolicy.ChangePolicy;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Instant;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.bookpost.application.studio.waitlist;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.application.studio.classmove.WaitlistTimes;
-import dev.bookpost.application.studio.facts.BookingFacts;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
 import dev.bookpost.application.studio.lifecycle.Eligibility;
 import dev.bookpost.domain.studio.booking.Occupancy;

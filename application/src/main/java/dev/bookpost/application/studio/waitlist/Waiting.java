@@ -2,7 +2,7 @@ package dev.bookpost.application.studio.waitlist;
 
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
 import dev.bookpost.domain.studio.booking.Resource;
-import dev.bookpost.domain.studio.terms.ChangePolicy;
+import dev.bookpost.domain.studio.changepolicy.ChangePolicy;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.waitlist.WaitlistEntry;
 import java.util.List;

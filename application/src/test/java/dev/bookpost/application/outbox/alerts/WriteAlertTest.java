@@ -3,7 +3,7 @@ package dev.bookpost.application.outbox.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.application.outbox.writes.WriteWatch;
+import dev.bookpost.application.outbox.writefailures.WriteWatch;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.runtime.WriteFailure;

@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.dispatch;
 
+import dev.bookpost.application.outbox.heldemails.HeldEmails;
 import dev.bookpost.application.outbox.routing.ProviderAssignments;
-import dev.bookpost.application.outbox.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;

@@ -1,7 +1,7 @@
 package dev.bookpost.domain.outbox.health;
 
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.bounces.BounceCause;
 import dev.bookpost.domain.outbox.health.ProblemRepository.Death;
 import dev.bookpost.domain.outbox.health.UndeliveredEmail.LossType;

@@ -3,7 +3,7 @@ package dev.bookpost.domain.outbox.health;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.resend.LossStatus;
 import java.time.Instant;
 import java.util.List;

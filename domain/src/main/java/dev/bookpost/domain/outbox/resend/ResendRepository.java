@@ -1,7 +1,7 @@
 package dev.bookpost.domain.outbox.resend;
 
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import java.time.Instant;
 import java.util.Collection;

@@ -3,7 +3,6 @@ package dev.bookpost.domain.outbox.rules;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.SendOutcome.*;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;

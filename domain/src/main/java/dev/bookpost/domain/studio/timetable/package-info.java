@@ -1,2 +1,2 @@
-/** Changes to a class's hours and teachers. {@code SessionMatcher} decides which new session replaces an old one. */
+/** The ports for substitute teachers, and for what changes to a class's hours have left for staff to decide. */
 package dev.bookpost.domain.studio.timetable;

@@ -8,7 +8,6 @@ import static dev.bookpost.tests.booking.TestStudio.times;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.bookpost.application.studio.booking.Approvals;
 import dev.bookpost.application.studio.booking.BookingNotifications;
 import dev.bookpost.application.studio.booking.Bookings;
@@ -24,7 +23,6 @@ import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.time.Slot;
-import dev.bookpost.http.server.Json;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
@@ -196,13 +194,6 @@ class BookingLifecycleTest {
         assertThat(reminders(member.email())).isEmpty();
         assertThat(reminders(optingOut.email())).isEmpty();
         assertThat(STUDIO.column("select booking_id from reminder_refresh")).isEmpty();
-    }
-
-    @SuppressWarnings("unchecked") // The copy has the class of the form.
-    private static <T> T with(T form, String field, String english) {
-        ObjectNode json = Json.MAPPER.valueToTree(form);
-        json.putObject(field).put("en", english);
-        return (T) Json.MAPPER.convertValue(json, form.getClass());
     }
 
     @Test

@@ -9,7 +9,7 @@ import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.TestStudio.Person;
-import dev.bookpost.tests.directory.ImportBrowser;
+import dev.bookpost.tests.memberdirectory.ImportBrowser;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;

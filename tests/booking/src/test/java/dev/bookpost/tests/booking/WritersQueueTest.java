@@ -3,10 +3,10 @@ package dev.bookpost.tests.booking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bookpost.application.studio.attendance.AttendanceRegister;
 import dev.bookpost.application.studio.booking.Approvals;
 import dev.bookpost.application.studio.booking.Bookings;
 import dev.bookpost.application.studio.booking.Reminders;
-import dev.bookpost.application.studio.register.AttendanceRegister;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.member.Member;

@@ -9,7 +9,7 @@ import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.StudioFixture;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
-import dev.bookpost.tests.directory.ImportBrowser;
+import dev.bookpost.tests.memberdirectory.ImportBrowser;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;

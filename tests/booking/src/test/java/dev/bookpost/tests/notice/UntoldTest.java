@@ -2,7 +2,7 @@ package dev.bookpost.tests.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.studio.news.Untold;
+import dev.bookpost.application.studio.changeemails.Untold;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.QueuedEmails;

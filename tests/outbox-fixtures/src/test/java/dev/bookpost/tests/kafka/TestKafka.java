@@ -1,6 +1,6 @@
 package dev.bookpost.tests.kafka;
 
-import dev.bookpost.kafka.local.LocalKafka;
+import dev.bookpost.kafka.embedded.LocalKafka;
 import dev.bookpost.tests.install.Shell;
 import dev.bookpost.tests.network.Ports;
 import java.io.IOException;

@@ -17,7 +17,7 @@ import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.actions.LogEntry;
+import dev.bookpost.domain.outbox.actionlog.LogEntry;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.outbox.health.DeliveryFigures;
 import dev.bookpost.domain.outbox.health.DispatcherReport;

@@ -3,7 +3,7 @@ package dev.bookpost.tests.resend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.outbox.writes.ContentKeeper;
+import dev.bookpost.application.outbox.resend.ContentKeeper;
 import dev.bookpost.db.schema.PrefixedMigrations;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;

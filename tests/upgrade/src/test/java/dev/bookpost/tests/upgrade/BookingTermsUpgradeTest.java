@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.studio.booking.Reminders;
-import dev.bookpost.application.studio.facts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.studio.Transactions;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.studio.news.Untold;
+import dev.bookpost.application.studio.changeemails.Untold;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;

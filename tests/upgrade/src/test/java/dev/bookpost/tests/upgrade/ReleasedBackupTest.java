@@ -85,11 +85,7 @@ class ReleasedBackupTest {
                             ReleasedLosses.idsOf(release.expectations().findParents("setAside")));
         }
         if (release == ReleasedDatabase.FORMAT_12) {
-            JsonNode emails = release.expectations().path("emails");
-            assertThat(restored.column("select provider_id from email_delivery where provider_id is not null"))
-                    .containsExactlyInAnyOrderElementsOf(emails.findValuesAsText("providerId"));
-            assertThat(restored.column("select email_id from email_bounce where listed"))
-                    .hasSameElementsAs(ReleasedLosses.idsOf(emails.findParents("listed")));
+            assertAdditionsOfFormat12(restored);
         }
         String recipient = switch (release) {
             case FORMAT_11 -> "kim@example.test";
@@ -131,5 +127,13 @@ class ReleasedBackupTest {
 
         String cursor = "select (cursor_position, cursor_event_id) from event_webhook";
         assertThat(restored.value(cursor)).isEqualTo(upgraded.value(cursor));
+    }
+
+    private static void assertAdditionsOfFormat12(Sql restored) throws IOException {
+        JsonNode emails = ReleasedDatabase.FORMAT_12.expectations().path("emails");
+        assertThat(restored.column("select provider_id from email_delivery where provider_id is not null"))
+                .containsExactlyInAnyOrderElementsOf(emails.findValuesAsText("providerId"));
+        assertThat(restored.column("select email_id from email_bounce where listed"))
+                .hasSameElementsAs(ReleasedLosses.idsOf(emails.findParents("listed")));
     }
 }

@@ -6,7 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.dispatch.InjectedFault.Stage;
-import dev.bookpost.application.outbox.waiting.HeldEmails;
+import dev.bookpost.application.outbox.heldemails.HeldEmails;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.store.WaitRepository;

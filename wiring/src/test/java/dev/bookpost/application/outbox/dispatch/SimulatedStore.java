@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.dispatch;
 
 import dev.bookpost.application.outbox.alerts.MemoryAlerts;
-import dev.bookpost.application.outbox.writes.IsolatedWrites;
+import dev.bookpost.application.outbox.writefailures.IsolatedWrites;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;

@@ -1,7 +1,7 @@
 package dev.bookpost.http.outbox.console.diagnostics;
 
 import dev.bookpost.application.outbox.alerts.AlertChannelCheck;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.http.outbox.console.visit.ConsoleResponse;
 import dev.bookpost.http.outbox.console.visit.Visit;
 

@@ -3,7 +3,7 @@ package dev.bookpost.http.outbox.console.diagnostics;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.providers.ProviderCheck;
 import dev.bookpost.http.outbox.console.visit.ConsoleError;
 import dev.bookpost.http.outbox.console.visit.ConsoleResponse;

@@ -12,7 +12,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.actions.LogEntry;
+import dev.bookpost.domain.outbox.actionlog.LogEntry;
 import dev.bookpost.domain.outbox.bounces.SuppressedAddress;
 import dev.bookpost.domain.outbox.capture.Captures;
 import dev.bookpost.domain.outbox.capture.MailPreview;

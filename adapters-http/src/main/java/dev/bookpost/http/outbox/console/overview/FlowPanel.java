@@ -3,7 +3,7 @@ package dev.bookpost.http.outbox.console.overview;
 import dev.bookpost.application.outbox.operations.Operations;
 import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.health.Headline;
 import dev.bookpost.domain.outbox.health.Impact;
 import dev.bookpost.domain.outbox.health.MailFlow;

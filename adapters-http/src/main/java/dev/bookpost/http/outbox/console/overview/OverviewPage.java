@@ -2,7 +2,7 @@ package dev.bookpost.http.outbox.console.overview;
 
 import dev.bookpost.application.outbox.console.OwnProcess;
 import dev.bookpost.domain.outbox.Stats;
-import dev.bookpost.domain.outbox.actions.LogEntry;
+import dev.bookpost.domain.outbox.actionlog.LogEntry;
 import dev.bookpost.domain.outbox.health.MailFlow;
 import dev.bookpost.domain.outbox.health.Overview;
 import dev.bookpost.domain.outbox.providers.Provider;

@@ -3,12 +3,12 @@ package dev.bookpost.http.studio.pages.account;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.studio.member.Profile;
+import dev.bookpost.domain.studio.apitoken.ApiToken;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.member.MemberRepository.Login;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
 import dev.bookpost.domain.studio.text.Texts;
-import dev.bookpost.domain.studio.token.ApiToken;
 import dev.bookpost.http.server.LimitedMembers;
 import dev.bookpost.http.studio.pages.Form;
 import dev.bookpost.http.studio.pages.Look;

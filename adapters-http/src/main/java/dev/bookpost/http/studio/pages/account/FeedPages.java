@@ -28,6 +28,7 @@ import org.jspecify.annotations.NullMarked;
 /** Creating and revoking calendar feeds, and the feeds themselves. */
 @NullMarked
 public record FeedPages(Pages pages) {
+    /** One calendar that can be subscribed to. */
     public record Row(Feed.Scope scope, String teacher) {}
     /** The link is empty unless it was just created. */
     public record View(Form form, Set<Row> rows, Map<Row, UUID> active, String link) {

@@ -1,7 +1,7 @@
 package dev.bookpost.http.studio.pages.booking;
 
-import dev.bookpost.application.studio.facts.BookingView;
-import dev.bookpost.application.studio.register.AttendanceRegister;
+import dev.bookpost.application.studio.attendance.AttendanceRegister;
+import dev.bookpost.application.studio.bookingfacts.BookingView;
 import dev.bookpost.domain.studio.booking.Attendance;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.member.Member;

@@ -1,6 +1,6 @@
 package dev.bookpost.http.studio.pages.booking;
 
-import dev.bookpost.application.studio.facts.Course;
+import dev.bookpost.application.studio.bookingfacts.Course;
 import dev.bookpost.application.studio.heldseats.WeeklyTime;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.text.Times;

@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /** Lets operators extend or shorten a booking that is running. */
 @NullMarked
 public record EndTimePage(Pages pages) {
+    /** The running booking, and the form that changes its end. */
     public record View(Page page, Form form, Visit visit) {
         public int currentMinutes() {
             return (int) visit.booking().slot().length().toMinutes();

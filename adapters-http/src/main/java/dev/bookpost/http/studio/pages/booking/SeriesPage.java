@@ -1,7 +1,7 @@
 package dev.bookpost.http.studio.pages.booking;
 
-import dev.bookpost.application.studio.facts.Course;
-import dev.bookpost.application.studio.facts.SeriesLimit;
+import dev.bookpost.application.studio.bookingfacts.Course;
+import dev.bookpost.application.studio.bookingfacts.SeriesLimit;
 import dev.bookpost.application.studio.lifecycle.Seats;
 import dev.bookpost.application.studio.series.SeriesConflicts;
 import dev.bookpost.domain.studio.booking.Booking;
@@ -27,6 +27,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record SeriesPage(Pages pages, Limits limits) {
 
+    /** The series that is being asked for, and its form. */
     public record View(
             Form form,
             Resource resource,

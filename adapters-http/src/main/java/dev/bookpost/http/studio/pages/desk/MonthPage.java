@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 /** The monthly report. */
 @NullMarked
 public record MonthPage(Pages pages) {
+    /** One month's report. */
     public record View(Page page, YearMonth month, MonthlyReports.MonthlyReport report) {
         public long peak() {
             return report.days().stream().mapToLong(DayFigures::bookings).max().orElse(0);

@@ -3,11 +3,11 @@ package dev.bookpost.http.studio.pages.settings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.application.studio.events.WebhookMonitor;
+import dev.bookpost.domain.studio.apitoken.ApiToken;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.refusal.Faults;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.text.Typed;
-import dev.bookpost.domain.studio.token.ApiToken;
 import dev.bookpost.http.server.Limits;
 import dev.bookpost.http.studio.pages.Form;
 import dev.bookpost.http.studio.pages.Page;

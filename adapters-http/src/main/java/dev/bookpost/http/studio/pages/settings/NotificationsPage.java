@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
 /** The emails that a staff member wants to get. */
 @NullMarked
 public record NotificationsPage(Pages pages) {
+    /** The topics that this staff member has chosen. */
     public record View(Form form, Member staff, Set<NotificationTopic> topics) {}
 
     public void addTo(RoutesConfig routes) {

@@ -6,7 +6,7 @@ import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.application.studio.member.Profile;
 import dev.bookpost.application.studio.resource.ResourceForm;
 import dev.bookpost.application.studio.resource.StudioForm;
-import dev.bookpost.domain.outbox.actions.LoggedAction;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.providers.ProviderCheck;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.refusal.Refusal;
@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Leads through the first run: operator, studio, first resource and a test email. */
 @NullMarked
 public record SetupPages(Pages pages) {
+    /** The steps of the first run, in order. */
     public enum Step {
         OPERATOR(1, "/setup"),
         STUDIO(2, "/setup/studio"),
@@ -38,6 +39,7 @@ public record SetupPages(Pages pages) {
         }
     }
 
+    /** One step, with the result of its test email if one was sent. */
     public record View(Step step, Form form, @Nullable ProviderCheck test) {
         public String text(String suffix) {
             return form.page().text("setup." + step + suffix);

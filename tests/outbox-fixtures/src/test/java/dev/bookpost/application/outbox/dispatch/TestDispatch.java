@@ -1,8 +1,8 @@
 package dev.bookpost.application.outbox.dispatch;
 
 import dev.bookpost.application.outbox.blame.FailurePolicy;
+import dev.bookpost.application.outbox.heldemails.HeldEmails;
 import dev.bookpost.application.outbox.routing.ProviderAssignments;
-import dev.bookpost.application.outbox.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.rules.MailRules;
 import dev.bookpost.domain.outbox.store.OutboxTransactions;

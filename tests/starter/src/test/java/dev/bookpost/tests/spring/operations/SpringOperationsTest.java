@@ -281,6 +281,7 @@ public class SpringOperationsTest extends SpringHost {
         }
     }
 
+    /** An application's own test. */
     @RecordEmails
     @SpringBootTest(
             classes = {Application.class, UsersTest.Database.class},

@@ -27,6 +27,7 @@ import org.springframework.transaction.jta.JtaTransactionManager;
 /** An application's pool and transaction manager, on a {@link FailingDatabase}. */
 public final class TransactionHost implements AutoCloseable {
 
+    /** The application's pool and transaction manager. */
     public enum Kind {
         JDBC,
         JPA,

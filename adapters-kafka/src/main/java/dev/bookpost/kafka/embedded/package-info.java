@@ -1,0 +1,2 @@
+/** The broker that {@code --embedded} starts. */
+package dev.bookpost.kafka.embedded;

@@ -1,2 +1,0 @@
-/** The broker that {@code --embedded} starts. */
-package dev.bookpost.kafka.local;

@@ -1,8 +1,0 @@
-/**
- * Creates, checks and revokes API tokens. Start at {@link dev.bookpost.application.studio.token.ApiTokens}. The routes that
- * a token cannot use are in the HTTP adapter's {@code TokenAccess}.
- */
-@NullMarked
-package dev.bookpost.application.studio.token;
-
-import org.jspecify.annotations.NullMarked;

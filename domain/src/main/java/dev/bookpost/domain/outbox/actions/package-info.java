@@ -1,2 +1,0 @@
-/** The log of what operators have done. */
-package dev.bookpost.domain.outbox.actions;
