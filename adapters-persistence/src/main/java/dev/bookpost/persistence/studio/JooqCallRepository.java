@@ -83,7 +83,7 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
         return db.fetchExists(MEMBER_CALL, isNear(startsBy), isQueued(IS_DELAYED));
     }
 
-    /** Returns the name that release 0.5 also reads and writes. */
+    /** Returns the name in stored rows, which differs for one topic. */
     static String storedName(Topic topic) {
         return topic == Topic.CALLED_OFF ? "NOT_MOVED" : topic.name();
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>A new booking from 18:30 to 19:20 locks its resource's row, the schedule in shared mode, and the hours 18 and 19 (UTC). The wide
  * lock covers the rows of all shared resources, and the schedule exclusively. The overview of the package
- * {@code dev.bookpost.application.booking} lists which change takes which.
+ * {@code dev.bookpost.application.studio.lifecycle} lists which change takes which.
  *
  * <p>The wide lock needs both parts. The rows let its holder change the bookings and waitlists of those resources. The schedule excludes
  * bookings of a resource that became shared after the rows were chosen.

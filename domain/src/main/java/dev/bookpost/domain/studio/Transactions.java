@@ -19,7 +19,10 @@ public interface Transactions {
         });
     }
 
-    /** Like {@link #call}, for booking work that arrives in bursts and may wait for locks. It must leave connections for readers. */
+    /**
+     * Like {@link #call}, for booking work that arrives in bursts and may wait for locks. The service's {@code LimitedTransactions}
+     * overrides it, to leave connections for readers.
+     */
     default <R> R callAsWriter(Function<Transaction, R> work) {
         return call(work);
     }

@@ -10,6 +10,7 @@ import dev.bookpost.application.studio.booking.RequestKeys;
 import dev.bookpost.application.studio.lifecycle.BookingEvent;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
+import dev.bookpost.application.studio.lifecycle.NarrowChanges;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.booking.Attendance;
 import dev.bookpost.domain.studio.booking.Booking;
@@ -50,39 +51,40 @@ public record RegisterCorrections(Transactions transactions, BookingLifecycle li
         UUID id = RequestKeys.bookingId(actor.id(), wish.requestKey());
         int request = NewBookings.hashOf(wish, "", null);
         Slot slot = wish.slot();
-        return lifecycle.requestTime(transactions, wish.resourceId(), slot, wish.memberId(), locks -> {
-            Optional<Booking> earlier = locks.tx().bookings().find(id);
-            if (earlier.isPresent()) {
-                return earlier.filter(same -> same.request() == request)
-                        .orElseThrow(() -> new Refusal(Code.IDEMPOTENCY_CONFLICT));
-            }
-            Instant now = lifecycle.now();
-            Resource resource = locks.resource(wish.resourceId());
-            Member member = locks.member(wish.memberId());
-            List<Booking> others = overlapping(locks, resource, slot)
-                    .filter(other -> other.slot().equals(slot))
-                    .toList();
-            refuseUnlessOpen(slot, Register.isSession(resource, slot, others));
-            if (!Register.mayHaveTakenPlace(resource, slot, others, now)) {
-                throw Refusal.because(Code.OUTSIDE_HOURS, "fault.register.cancelled");
-            }
-            Booking booking = new Booking(
-                    id,
-                    resource.id(),
-                    unitFor(locks, resource, slot, id),
-                    member.id(),
-                    "",
-                    slot,
-                    BookingState.confirmed(now),
-                    request,
-                    0,
-                    now,
-                    BookingDetails.NONE.withAttendance(Attendance.PRESENT));
-            if (singleVisit) {
-                NewBookings.issueVisitIfNeeded(lifecycle, locks.tx(), member, resource, slot);
-            }
-            return lifecycle.apply(locks, new BookingEvent.Created(booking, false));
-        });
+        return new NarrowChanges(transactions, lifecycle)
+                .request(wish.resourceId(), slot, tx -> NewBookings.lockKey(tx, wish, id), locks -> {
+                    Optional<Booking> earlier = locks.tx().bookings().find(id);
+                    if (earlier.isPresent()) {
+                        return earlier.filter(same -> same.request() == request)
+                                .orElseThrow(() -> new Refusal(Code.IDEMPOTENCY_CONFLICT));
+                    }
+                    Instant now = lifecycle.now();
+                    Resource resource = locks.resource(wish.resourceId());
+                    Member member = locks.member(wish.memberId());
+                    List<Booking> others = overlapping(locks, resource, slot)
+                            .filter(other -> other.slot().equals(slot))
+                            .toList();
+                    refuseUnlessOpen(slot, Register.isSession(resource, slot, others));
+                    if (!Register.mayHaveTakenPlace(resource, slot, others, now)) {
+                        throw Refusal.because(Code.OUTSIDE_HOURS, "fault.register.cancelled");
+                    }
+                    Booking booking = new Booking(
+                            id,
+                            resource.id(),
+                            unitFor(locks, resource, slot, id),
+                            member.id(),
+                            "",
+                            slot,
+                            BookingState.confirmed(now),
+                            request,
+                            0,
+                            now,
+                            BookingDetails.NONE.withAttendance(Attendance.PRESENT));
+                    if (singleVisit) {
+                        NewBookings.issueVisitIfNeeded(lifecycle, locks.tx(), member, resource, slot);
+                    }
+                    return lifecycle.apply(locks, new BookingEvent.Created(booking, false));
+                });
     }
 
     private static Stream<Booking> overlapping(BookingLocks locks, Resource resource, Slot slot) {

@@ -132,7 +132,7 @@ public record NewBookings(Transactions transactions, Approvals approvals, Clock 
     }
 
     /** Locks the request's key, and returns the members to lock. */
-    private static List<UUID> lockKey(Transaction tx, Wish wish, UUID id) {
+    public static List<UUID> lockKey(Transaction tx, Wish wish, UUID id) {
         if (wish.requestKey() != null) {
             tx.bookings().lockId(id);
         }

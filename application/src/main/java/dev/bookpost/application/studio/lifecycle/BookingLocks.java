@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The resources and members that a transaction has locked in order to change bookings. The overview of
- * {@link dev.bookpost.application.booking} gives the order of the locks.
+ * {@link dev.bookpost.application.studio.lifecycle} gives the order of the locks.
  */
 @NullMarked
 public final class BookingLocks {

@@ -189,7 +189,11 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         UUID id = UUID.nameUUIDFromBytes((requestKey + form.names()).getBytes(StandardCharsets.UTF_8));
         return transactions.call(tx -> {
             Resource resource = form.toResource(id, tx.resources().studio(), clock.instant());
+            boolean replaces = tx.resources().find(id).isPresent();
             saveNew(tx, resource);
+            if (replaces) { // That is an edit, so nobody may book its teacher or room meanwhile.
+                tx.resources().lockWithShared(List.of(id));
+            }
             return resource;
         });
     }

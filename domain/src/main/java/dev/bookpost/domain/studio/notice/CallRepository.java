@@ -34,7 +34,7 @@ public interface CallRepository {
         WAITLIST_MOVED,
         WAITLIST_ENDED,
         TEACHER,
-        /** A new place or teacher, as release 0.5 records it. That release knows none of the following topics. */
+        /** A new place or teacher, in a row that release 0.5 stored. It does not say which. */
         DETAILS,
         /** The session takes place although the member was told that it would not. */
         RESTORED,

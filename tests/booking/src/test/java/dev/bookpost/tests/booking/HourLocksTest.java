@@ -118,6 +118,18 @@ class HourLocksTest extends LockFixture {
     }
 
     @Test
+    void a_correction_of_the_register_takes_turns_with_a_request_that_has_its_key() {
+        Slot ended = Slot.of(TestStudio.NOW.minus(Duration.ofHours(3)), Duration.ofHours(1));
+        Bookings.Wish wish = new Bookings.Wish(pilates, ann.member().id(), ended, "", "e", true);
+
+        Second request = during(
+                () -> STUDIO.useCases.corrections().addAttendee(STUDIO.operator.member(), wish, false),
+                () -> withKey("e", ben, yoga, 48));
+
+        assertThat(request).isEqualTo(new Second(true, 409));
+    }
+
+    @Test
     void a_time_in_the_far_future_is_refused_as_usual() {
         Slot slot = Slot.of(Instant.parse("+900000-01-01T00:00:00Z"), Duration.ofHours(1));
         Bookings.Wish wish = new Bookings.Wish(yoga, ann.member().id(), slot, "", null, true);
