@@ -48,11 +48,10 @@ final class ConsolePeer {
             pool.setJdbcUrl(arguments[0]);
             pool.setMaximumPoolSize(CONNECTIONS);
             MysqlBacklog.enqueue(pool, 1, number -> MysqlPeer.email());
-            try (JdbcMailOutbox outbox = MailOutbox.builder(pool)
+            try (JdbcMailOutbox outbox = AnyRelease.build(MailOutbox.builder(pool)
                     .smtp(MailServer.unencrypted("localhost", Integer.parseInt(arguments[1])))
                     .from(LibraryPeer.FROM)
-                    .keepContents(Duration.ofDays(7))
-                    .build()) {
+                    .keepContents(Duration.ofDays(7)))) {
                 serve(outbox, pool);
             }
         }

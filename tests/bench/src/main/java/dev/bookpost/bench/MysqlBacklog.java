@@ -28,7 +28,7 @@ final class MysqlBacklog {
 
     /** Creates the outbox's tables if they are missing. */
     static void enqueue(DataSource pool, int emails, IntFunction<OutgoingEmail> email) throws SQLException {
-        try (MailOutbox outbox = MailOutbox.builder(pool).from(LibraryPeer.FROM).build();
+        try (MailOutbox outbox = AnyRelease.build(MailOutbox.builder(pool).from(LibraryPeer.FROM));
                 Connection connection = pool.getConnection()) {
             connection.setAutoCommit(false);
             for (int number = 0; number < emails; number++) {

@@ -42,12 +42,12 @@ class TextsTest {
     @Test
     void every_refusal_has_its_words() throws IOException {
         List<String> codes = Arrays.stream(Code.values()).map(code -> "refusal." + code.text()).toList();
-        assertThat(argumentsByKey("texts.properties")).containsKeys(codes.toArray(String[]::new));
+        assertThat(argumentsByKey("studio/text/texts.properties")).containsKeys(codes.toArray(String[]::new));
     }
 
     private static Map<String, Set<String>> argumentsByKey(String file) throws IOException {
         Properties texts = new Properties();
-        try (Reader reader = new InputStreamReader(Texts.class.getResourceAsStream(file), StandardCharsets.UTF_8)) {
+        try (Reader reader = new InputStreamReader(Texts.class.getResourceAsStream("/dev/bookpost/domain/" + file), StandardCharsets.UTF_8)) {
             texts.load(reader);
         }
         return texts.stringPropertyNames().stream()

@@ -30,7 +30,7 @@ class SnippetsTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     private static final String IMPORTS = """
-            com.sun.net.httpserver dev.bookpost.bootstrap dev.bookpost.domain.outbox dev.bookpost.outbox dev.bookpost.spring
+            com.sun.net.httpserver dev.bookpost.domain.outbox dev.bookpost.outbox dev.bookpost.spring
             dev.bookpost.testkit io.micrometer.observation java.net java.time java.util java.util.concurrent org.junit.jupiter.api
             org.springframework.beans.factory.annotation org.springframework.boot.test.context
             org.springframework.mail.javamail org.springframework.transaction.annotation
@@ -64,9 +64,10 @@ class SnippetsTest {
             this.page = page;
             String code = "\n".repeat(block.line() - 1) + block.code();
             String member = block.code().strip().startsWith("@") ? code : "void run() throws Exception {" + code + "}";
+            String service = block.code().contains("new Bookpost(") ? "import dev.bookpost.bootstrap.*;" : "";
             source = block.code().startsWith("package ")
                     ? code
-                    : "%s class Snippet%d { %s %s }".formatted(IMPORTS, number, GIVEN, member);
+                    : "%s class Snippet%d { %s %s }".formatted(service + IMPORTS, number, GIVEN, member);
         }
 
         @Override
@@ -116,7 +117,6 @@ class SnippetsTest {
         assertThat(errorsIn(Page.all(), CLASS_PATH)).isEmpty();
     }
 
-    /** The service's recipe needs {@code bootstrap}, which is in no published jar. */
     @Test
     void every_java_block_of_the_released_manual_compiles_with_the_packaged_jars() throws IOException {
         List<String> jars = new ArrayList<>();
@@ -124,13 +124,21 @@ class SnippetsTest {
             jars.add(PackagedJars.of(module).toString());
         }
         Stream.of(CLASS_PATH.split(File.pathSeparator))
-                .filter(entry -> !Path.of(entry).startsWith(Shell.PROJECT)
-                        || Path.of(entry).startsWith(Shell.PROJECT.resolve("bootstrap")))
+                .filter(entry -> !Path.of(entry).startsWith(Shell.PROJECT))
                 .forEach(jars::add);
-        Page released = Page.read(Shell.PROJECT.resolve("tests/compatibility/src/test/resources/released/manual.md"));
 
-        assertThat(errorsIn(List.of(released), String.join(File.pathSeparator, jars)))
+        assertThat(errorsIn(released("manual.md"), String.join(File.pathSeparator, jars)))
                 .isEmpty();
+    }
+
+    /** It needs the service's modules, which are in no published jar. */
+    @Test
+    void the_released_recipe_for_the_service_compiles() throws IOException {
+        assertThat(errorsIn(released("service-recipe.md"), CLASS_PATH)).isEmpty();
+    }
+
+    private static List<Page> released(String file) throws IOException {
+        return List.of(Page.read(Shell.PROJECT.resolve("tests/compatibility/src/test/resources/released/" + file)));
     }
 
     /** Otherwise a block of Java could escape the compiler. */

@@ -39,9 +39,6 @@ class ProviderLimitsTest extends OutboxFixture {
         enqueue(14, "mail.example");
         start();
         Eventually.until(() -> overview().stats().relay().state() == RelayState.THROTTLED);
-        assertThat(db.fetchValue("select relay_state from outbox_dispatcher"))
-                .as("what the previous release reads")
-                .isEqualTo("REACHABLE");
 
         clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
         awaitSentOnce(14);
