@@ -3,13 +3,13 @@ package dev.bookpost.tests.spring.transaction;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.tests.bounces.Reports;
+import dev.bookpost.tests.compatibility.ApiTypes;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.store.StoreFixture;
 import jakarta.mail.internet.MimeMessage;
@@ -37,17 +37,16 @@ public final class PublicMethods {
     /** Values, settings, callbacks, and types that only forward to one that is tested. */
     private static final String WITHOUT_OWN_SQL =
             "EmailFilter|KafkaTransport|MailServer(Source)?|OutgoingEmail|Outbox(Actions|Event|Listener|Metrics|Tracing)"
-                    + "|ResendResult|.*Exception|JavaVersion|MailOutbox(AutoConfiguration|Customizer)?|JdbcMailOutbox|JdkConsoleHandler";
+                    + "|ResendResult|.*Exception|MailOutbox(AutoConfiguration|Customizer)?|JdkConsoleHandler";
 
     private PublicMethods() {}
 
-    /** A new public type is included, so the test fails until it has an instance of that type. */
+    /** A new type of the API is included, so the test fails until it has an instance of that type. */
     static List<Class<?>> types() {
         Stream<Class<?>> own = new ClassFileImporter()
                 .importPackages("dev.bookpost.outbox", "dev.bookpost.spring").stream()
-                        .filter(type ->
-                                type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
-                        .filter(type -> !type.getPackageName().contains(".internal"))
+                        .filter(JavaClass::isTopLevelClass)
+                        .filter(type -> ApiTypes.includes(type.getName()))
                         .filter(type -> !type.getSimpleName().matches(WITHOUT_OWN_SQL))
                         .map(JavaClass::reflect);
         return Stream.concat(own, Stream.of(JavaMailSender.class))
