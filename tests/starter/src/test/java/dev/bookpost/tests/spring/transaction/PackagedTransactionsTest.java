@@ -16,27 +16,27 @@ class PackagedTransactionsTest {
 
     @Test
     void on_h2() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "spring.StarterOnH2Test");
+        PackagedContracts.assertPass(folder, "spring.databases.StarterOnH2Test");
     }
 
     @Test
     @Tag("full")
     @Tag("databases")
     void on_postgresql() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "spring.StarterOnPostgresTest");
+        PackagedContracts.assertPass(folder, "spring.databases.StarterOnPostgresTest");
     }
 
     @Test
     @Tag("full")
     @Tag("databases")
     void on_mariadb() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "spring.StarterOnMariaDbTest");
+        PackagedContracts.assertPass(folder, "spring.databases.StarterOnMariaDbTest");
     }
 
     @Test
     @Tag("full")
     @Tag("mysql")
     void on_mysql() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "spring.StarterOnMySqlTest");
+        PackagedContracts.assertPass(folder, "spring.databases.StarterOnMySqlTest");
     }
 }
