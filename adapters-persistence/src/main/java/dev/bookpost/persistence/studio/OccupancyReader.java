@@ -41,7 +41,7 @@ import org.jspecify.annotations.NullMarked;
 final class OccupancyReader {
     /** Only its class knows when a new session ends, so this also matches some that are over before the period. */
     private static final Condition HOLDS_SEATS = DSL.and(
-            HeldSeats.IS_HOLD,
+            HeldSeatQueries.IS_HOLD,
             SESSION_SUCCESSOR.NEW_START.lt(TO),
             DSL.exists(DSL.selectOne()
                     .from(BOOKING)
@@ -112,16 +112,15 @@ final class OccupancyReader {
     private List<Occupancy> read(List<Resource> resources, SqlTemplate competitors) {
         boolean anyShared =
                 resources.stream().anyMatch(resource -> resource.requirements().isShared());
-        HeldSeats held = new HeldSeats(db, resources, period);
+        HeldSeatQueries held = new HeldSeatQueries(db, resources, period);
         List<SqlTemplate.Call> queries = new ArrayList<>(List.of(seatsQuery(resources)));
-        List<HeldSeats.Hold> holds = new ArrayList<>();
-        held.query(holds::add).ifPresent(queries::add);
+        held.query().ifPresent(queries::add);
         if (anyShared) {
             queries.addAll(scheduleQueries(competitors));
         }
         SqlTemplate.fetchTogether(queries);
 
-        held.addTo(this::seatsOf, holds);
+        held.addTo(taken);
         SharedSchedule shared = anyShared ? schedule() : SharedSchedule.EMPTY;
         return resources.stream()
                 .map(resource -> new Occupancy(resource, List.copyOf(seatsOf(resource.id())), shared))

@@ -1,12 +1,12 @@
 package dev.bookpost.http.studio.pages;
 
-import dev.bookpost.application.studio.heldseats.WeeklyTime;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.hours.DayRange;
 import dev.bookpost.domain.studio.hours.TimeRules;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
 import dev.bookpost.domain.studio.text.Times;
 import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import java.time.LocalDate;
 import java.time.format.TextStyle;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.bookpost.application.studio.booking;
 import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.application.studio.bookingfacts.BookingView;
 import dev.bookpost.application.studio.changeemails.FailedDetails;
-import dev.bookpost.application.studio.heldseats.HeldSessions;
+import dev.bookpost.application.studio.heldseats.HeldSeatReader;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
 import dev.bookpost.application.studio.lifecycle.RequestRules;
@@ -83,7 +83,7 @@ public record Approvals(
         }
         boolean isApproved = actor.role().runsDesk()
                 || (resource.approval() == Approval.MANUAL
-                        && new HeldSessions(tx, now).startsFor(booking, resource).contains(slot.start()));
+                        && new HeldSeatReader(tx, now).startsFor(booking, resource).contains(slot.start()));
         return isApproved ? BookingState.confirmed(now) : RequestRules.stateFor(resource, slot, now);
     }
 

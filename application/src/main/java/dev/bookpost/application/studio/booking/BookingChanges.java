@@ -4,7 +4,7 @@ import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.application.studio.bookingfacts.BookingView;
 import dev.bookpost.application.studio.bookingfacts.OwnOverlaps;
-import dev.bookpost.application.studio.heldseats.HeldSessions;
+import dev.bookpost.application.studio.heldseats.HeldSeatReader;
 import dev.bookpost.application.studio.lifecycle.BookingEvent;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
@@ -106,7 +106,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
                         });
             } else {
                 // A held seat is hers, even if the workshop was postponed to a day that is not open for booking yet.
-                boolean isHeld = new HeldSessions(tx, clock.instant())
+                boolean isHeld = new HeldSeatReader(tx, clock.instant())
                         .startsFor(booking, resource)
                         .contains(slot.start());
                 checks().checkTime(isHeld ? resource.atFrontDesk() : resource, slot, window);

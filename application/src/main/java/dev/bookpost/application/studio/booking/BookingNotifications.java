@@ -2,6 +2,7 @@ package dev.bookpost.application.studio.booking;
 
 import dev.bookpost.application.studio.emails.BookingEmails;
 import dev.bookpost.application.studio.emails.StatusEmail;
+import dev.bookpost.application.studio.heldseats.HeldSeatReader;
 import dev.bookpost.application.studio.lifecycle.BookingEvent;
 import dev.bookpost.application.studio.lifecycle.BookingListener;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
@@ -19,7 +20,6 @@ import dev.bookpost.domain.studio.notice.CallRepository.Change;
 import dev.bookpost.domain.studio.notice.CallRepository.Topic;
 import dev.bookpost.domain.studio.profile.Studio;
 import dev.bookpost.domain.studio.time.Slot;
-import dev.bookpost.domain.studio.timetable.ScheduleRepository;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -90,21 +90,18 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
     public void beforeClosing(UUID resourceId, Slot period, BookingLocks locks) {
         Transaction tx = locks.tx();
         Resource resource = locks.resource(resourceId);
-        tx.schedules().successors(resourceId).stream()
-                .filter(next ->
-                        !next.cancelled() && resource.sessionAt(next.newStart()).overlaps(period))
-                .map(ScheduleRepository.Successor::oldStart)
-                .distinct()
-                .flatMap(start -> tx
-                        .bookings()
-                        .withMembers(new Filter(null, resourceId, null, start, start.plusSeconds(1)))
-                        .entrySet()
-                        .stream()
-                        .filter(row -> row.getKey().slot().start().equals(start)))
-                .filter(row -> row.getKey().isAhead(clock.instant())
-                        && !row.getKey().slot().overlaps(period))
-                .forEach(row ->
-                        tx.calls().follow(row.getValue(), null, List.of(Change.of(Topic.CALLED_OFF, row.getKey()))));
+        new HeldSeatReader(tx, clock.instant())
+                .of(resource).oldStartsHeldDuring(period).stream()
+                        .flatMap(start -> tx
+                                .bookings()
+                                .withMembers(new Filter(null, resourceId, null, start, start.plusSeconds(1)))
+                                .entrySet()
+                                .stream()
+                                .filter(row -> row.getKey().slot().start().equals(start)))
+                        .filter(row -> row.getKey().isAhead(clock.instant())
+                                && !row.getKey().slot().overlaps(period))
+                        .forEach(row -> tx.calls()
+                                .follow(row.getValue(), null, List.of(Change.of(Topic.CALLED_OFF, row.getKey()))));
     }
 
     private static boolean isApproval(BookingEvent.StatusChanged changed) {

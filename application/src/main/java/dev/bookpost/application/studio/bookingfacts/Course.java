@@ -1,10 +1,10 @@
 package dev.bookpost.application.studio.bookingfacts;
 
-import dev.bookpost.application.studio.heldseats.WeeklyTime;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.hours.DayRange;
 import dev.bookpost.domain.studio.hours.TimeRules;
 import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;

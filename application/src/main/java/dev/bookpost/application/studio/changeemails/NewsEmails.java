@@ -3,12 +3,13 @@ package dev.bookpost.application.studio.changeemails;
 import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.application.studio.bookingfacts.Remarks;
 import dev.bookpost.application.studio.emails.BookingEmails;
-import dev.bookpost.application.studio.heldseats.SeatHolds;
+import dev.bookpost.application.studio.heldseats.HeldSeatReader;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.heldseats.SafeSessions;
 import dev.bookpost.domain.studio.hours.TimeRules;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.notice.CallRepository.Topic;
@@ -122,7 +123,7 @@ public record NewsEmails(BookingLocks locks, Instant now) {
     /** Names the seats that are held in place of these dates, which are in order, and the reasons of their closures. */
     public List<String> explainCalledOff(Resource resource, List<Slot> dates, Texts texts) {
         TimeRules rules = resource.rules();
-        SeatHolds holds = SeatHolds.near(locks.tx(), resource, dates, now);
+        SafeSessions holds = new HeldSeatReader(locks.tx(), now).safeSessionsNear(resource, dates);
         String held = dates.stream()
                 .flatMap(holds::safeSessions)
                 .distinct()

@@ -4,12 +4,13 @@ import dev.bookpost.application.studio.bookingfacts.OwnOverlaps;
 import dev.bookpost.application.studio.classmove.ClassMoves.Obstacle;
 import dev.bookpost.application.studio.classmove.ClassMoves.Result;
 import dev.bookpost.application.studio.heldseats.ChangedSessions;
-import dev.bookpost.application.studio.heldseats.MoveDecision;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.heldseats.MoveDecision;
 import dev.bookpost.domain.studio.hours.TimeRules;
 import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.domain.studio.timetable.ScheduleRepository.Successor;
 import dev.bookpost.domain.studio.waitlist.WaitlistEntry;
 import dev.bookpost.domain.studio.waitlist.WaitlistRepository;
 import java.time.Instant;
@@ -37,8 +38,8 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
         Map<UUID, ClassMoveEmail> emails = new LinkedHashMap<>();
         ChangedSessions.moveSubstitutes(locks.tx(), resource, now, this::newTimeOfSubstitute);
         List<WaitlistEntry> entries = takeOffWaitlists();
-        decision.releaseSeats(
-                remaining.stream().map(booking -> booking.slot().start()).collect(Collectors.toSet()));
+        store(decision.whileMoving(
+                remaining.stream().map(booking -> booking.slot().start()).collect(Collectors.toSet())));
         Set<Instant> vacated = new HashSet<>();
         int total = remaining.size();
         int before;
@@ -54,7 +55,7 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
                 });
             }
         } while (remaining.size() < before);
-        decision.holdSeats(remaining, vacated);
+        store(decision.afterMoving(remaining, vacated));
         int members = emails.size();
         Map<Obstacle, Integer> stayed = new EnumMap<>(Obstacle.class);
         for (Booking booking : remaining) {
@@ -154,6 +155,10 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
                 .toList();
         entries.forEach(entry -> waitlists().remove(entry.id()));
         return entries;
+    }
+
+    private void store(List<Successor> successors) {
+        locks.tx().schedules().replaceSuccessors(resource.id(), successors);
     }
 
     private WaitlistRepository waitlists() {

@@ -1,14 +1,16 @@
 package dev.bookpost.application.studio.classmove;
 
 import dev.bookpost.application.studio.access.Access;
-import dev.bookpost.application.studio.heldseats.MoveDecision;
-import dev.bookpost.application.studio.heldseats.SeatHolds;
-import dev.bookpost.application.studio.heldseats.WeeklyTime;
+import dev.bookpost.application.studio.heldseats.HeldSeatReader;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
+import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.heldseats.HeldSeats;
+import dev.bookpost.domain.studio.heldseats.MoveDecision;
+import dev.bookpost.domain.studio.heldseats.SafeSessions;
 import dev.bookpost.domain.studio.hours.DayRange;
 import dev.bookpost.domain.studio.hours.TimeRules;
 import dev.bookpost.domain.studio.hours.Workshop;
@@ -17,6 +19,7 @@ import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.timetable.ScheduleRepository.Successor;
+import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -90,15 +93,16 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
         return transactions.call(tx -> {
             Resource resource = tx.resources().get(resourceId);
             List<WeeklyTime> choices = weeklyTimes(resource);
-            MoveDecision undecided = MoveDecision.of(tx, resource, Map.of(), clock.instant());
-            Map<Slot, Integer> left = leftBehind(undecided);
+            HeldSeatReader held = new HeldSeatReader(tx, clock.instant());
+            MoveDecision undecided = new MoveDecision(held.of(resource), Map.of(), clock.instant());
+            Map<Slot, Integer> left = leftBehind(tx, undecided);
             Map<WeeklyTime, List<Slot>> groups =
                     new TreeMap<>(Comparator.comparing(WeeklyTime::day).thenComparing(WeeklyTime::time));
             left.keySet()
                     .forEach(slot -> groups.computeIfAbsent(WeeklyTime.of(slot, resource), time -> new ArrayList<>())
                             .add(slot));
 
-            SeatHolds holds = SeatHolds.read(tx, resource, clock.instant());
+            SafeSessions holds = held.safeSessions(resource);
             return groups.entrySet().stream()
                     .map(group -> {
                         List<WeeklyTime> open = choices.stream()
@@ -113,7 +117,7 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
     }
 
     private static OldTime describe(
-            List<Slot> dates, Map<Slot, Integer> booked, List<WeeklyTime> choices, SeatHolds holds) {
+            List<Slot> dates, Map<Slot, Integer> booked, List<WeeklyTime> choices, SafeSessions holds) {
         Resource resource = holds.resource();
         List<Instant> starts = dates.stream().map(Slot::start).distinct().toList();
         boolean keepsStart = starts.stream().allMatch(resource::hasSessionAt);
@@ -147,14 +151,14 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
         }
         List<WeeklyTime> times = weeklyTimes(resource);
         return transactions.call(tx -> {
-            List<Successor> successors = tx.schedules().successors(resource.id());
+            HeldSeats held = new HeldSeatReader(tx, clock.instant()).of(resource);
             return OffSchedule.times(tx, resource, clock.instant()).keySet().stream()
                     .map(Slot::start)
                     .distinct()
-                    .filter(start -> rules.isWithinDays(start)
-                            && successors.stream().noneMatch(next -> next.holdsSeatsFor(start, resource)))
-                    .flatMap(start -> successors.stream()
-                            .filter(next -> !next.cancelled() && next.oldStart().equals(start)))
+                    .filter(start ->
+                            rules.isWithinDays(start) && held.replacing(start).isEmpty())
+                    .flatMap(
+                            start -> held.holds().filter(next -> next.oldStart().equals(start)))
                     .filter(next -> next.newStart().isAfter(clock.instant()) && !rules.isWithinDays(next.newStart()))
                     .filter(next -> times.contains(WeeklyTime.of(resource.sessionAt(next.newStart()), resource)))
                     .toList();
@@ -170,8 +174,9 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
             if (!weeklyTimes(resource).containsAll(moves.values())) {
                 throw new Refusal(Code.OFF_GRID);
             }
-            MoveDecision decision = MoveDecision.of(tx, resource, moves, clock.instant());
-            List<Booking> bookings = leftBehind(decision).keySet().stream()
+            MoveDecision decision =
+                    new MoveDecision(new HeldSeatReader(tx, clock.instant()).of(resource), moves, clock.instant());
+            List<Booking> bookings = leftBehind(tx, decision).keySet().stream()
                     .filter(slot -> moves.containsKey(WeeklyTime.of(slot, resource)))
                     .flatMap(slot -> tx.bookings().liveAt(resourceId, slot).keySet().stream())
                     .limit(MAX_BOOKINGS + 1L)
@@ -181,20 +186,22 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
             }
             BookingLocks locks = lifecycle.lockToChange(
                     tx, resourceId, bookings.stream().map(Booking::memberId).toList());
-            locks.seats().saveClosures(decision.withCancelledDates());
+            locks.seats()
+                    .saveClosures(decision.withCancelledDates(session ->
+                            !tx.bookings().liveAt(resourceId, session).isEmpty()));
             Result result = new ClassMove(locks, locks.resource(resourceId), decision, clock.instant()).run(bookings);
             lifecycle.availabilityChanged(locks);
             return result;
         });
     }
 
-    private static Map<Slot, Integer> leftBehind(MoveDecision decision) {
-        Resource resource = decision.resource();
+    private static Map<Slot, Integer> leftBehind(Transaction tx, MoveDecision decision) {
+        Resource resource = decision.held().resource();
         if (!resource.isClass() || resource.archived()) {
             return Map.of();
         }
-        Map<Slot, Integer> times = OffSchedule.times(decision.tx(), resource, decision.now());
-        times.keySet().removeIf(slot -> !decision.canMove(slot.start()));
+        Map<Slot, Integer> times = OffSchedule.times(tx, resource, decision.now());
+        times.keySet().removeIf(slot -> !decision.held().canMove(slot.start()));
         return times;
     }
 

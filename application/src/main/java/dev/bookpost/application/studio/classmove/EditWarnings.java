@@ -1,13 +1,14 @@
 package dev.bookpost.application.studio.classmove;
 
 import dev.bookpost.application.studio.heldseats.ChangedSessions;
-import dev.bookpost.application.studio.heldseats.SeatHolds;
 import dev.bookpost.application.studio.resource.ChangedDetails;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.booking.SharedSchedule;
+import dev.bookpost.domain.studio.heldseats.HeldSeats;
+import dev.bookpost.domain.studio.heldseats.SafeSessions;
 import dev.bookpost.domain.studio.profile.Studio;
 import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.domain.studio.time.Slot;
@@ -36,9 +37,9 @@ public record EditWarnings(Transactions transactions, Clock clock) {
         Filter upcoming = new Filter(null, after.id(), null, now, null);
         return transactions.call(tx -> {
             List<WaitlistEntry> entries = tx.waitlists().list(upcoming);
-            ChangedSessions.Plan plan = new ChangedSessions(tx, before, after, now).plan();
+            HeldSeats plan = new ChangedSessions(tx, before, after, now).plan();
             WaitlistTimes times = new WaitlistTimes(tx, entries, now);
-            times.assume(after.id(), plan.successors());
+            times.assume(plan);
             long waiting = entries.stream()
                     .filter(entry -> times.isCalledOff(after, entry.slot()))
                     .count();
@@ -65,22 +66,21 @@ public record EditWarnings(Transactions transactions, Clock clock) {
         });
     }
 
-    private static boolean isLeftOut(Resource before, ChangedSessions.Plan plan, Instant start, Instant now) {
+    private static boolean isLeftOut(Resource before, HeldSeats plan, Instant start, Instant now) {
         Resource after = plan.resource();
         return start.isAfter(now)
                 && before.ownRules().isWithinDays(start)
                 && !after.ownRules().isWithinDays(start)
-                && plan.successors().stream().noneMatch(next -> next.holdsSeatsFor(start, after));
+                && plan.replacing(start).isEmpty();
     }
 
     /** Counts the bookings for which an edit holds seats in a new session whose teacher or room another resource has. */
-    private long blockedAtNewTime(
-            Transaction tx, Resource before, ChangedSessions.Plan plan, Map<Slot, Integer> booked) {
+    private long blockedAtNewTime(Transaction tx, Resource before, HeldSeats plan, Map<Slot, Integer> booked) {
         Resource after = plan.resource();
-        List<Successor> added = plan.successors().stream()
-                .filter(next -> next.holdsSeatsFor(next.oldStart(), after) && !before.hasSessionAt(next.newStart()))
+        List<Successor> added = plan.inSessions()
+                .filter(next -> !before.hasSessionAt(next.newStart()))
                 .toList();
-        SharedSchedule schedule = SeatHolds.scheduleFor(tx, after, added);
+        SharedSchedule schedule = SafeSessions.scheduleFor(after, added, tx.bookings()::sharedSchedule);
         Set<Instant> blocked = added.stream()
                 .filter(next -> schedule.blocks(after, after.sessionAt(next.newStart()), clock.instant()))
                 .map(Successor::oldStart)

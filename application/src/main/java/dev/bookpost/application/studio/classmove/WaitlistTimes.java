@@ -1,16 +1,16 @@
 package dev.bookpost.application.studio.classmove;
 
+import dev.bookpost.application.studio.heldseats.HeldSeatReader;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.changepolicy.ChangePolicy;
+import dev.bookpost.domain.studio.heldseats.HeldSeats;
 import dev.bookpost.domain.studio.hours.BookingWindow;
 import dev.bookpost.domain.studio.time.Slot;
-import dev.bookpost.domain.studio.timetable.ScheduleRepository.Successor;
 import dev.bookpost.domain.studio.waitlist.WaitlistEntry;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class WaitlistTimes {
     private final Transaction tx;
     private final Instant now;
     private final List<WaitlistEntry> entries;
-    private final Map<UUID, List<Successor>> successors = new HashMap<>();
+    private final HeldSeatReader held;
     private @Nullable Map<UUID, Map<Slot, Integer>> booked;
 
     /** Takes the entries that it will be asked about. It needs at most one query for all of them, and one for each postponed class. */
@@ -32,11 +32,12 @@ public final class WaitlistTimes {
         this.tx = tx;
         this.entries = entries;
         this.now = now;
+        this.held = new HeldSeatReader(tx, now);
     }
 
     /** Judges a resource's waitlists by the successors of an edit that has not been saved. */
-    public void assume(UUID resourceId, List<Successor> planned) {
-        successors.put(resourceId, planned);
+    public void assume(HeldSeats planned) {
+        held.assume(planned);
     }
 
     /** Whether the waitlist must end or go to its {@link #newTime}, because its time is no longer offered. */
@@ -53,7 +54,7 @@ public final class WaitlistTimes {
         if (!resource.isClass()
                 || resource.rules().isClosed(slot)
                 || (!resource.ownRules().isWithinDays(slot.start())
-                        && replacements(resource, slot).isEmpty())) {
+                        && !held.of(resource).canMove(slot.start()))) {
             return false;
         }
         if (booked == null) {
@@ -66,25 +67,7 @@ public final class WaitlistTimes {
 
     /** Returns the session that takes over the waitlist of a called-off time, if exactly one replaces it and is open. */
     public Optional<Slot> newTime(Resource resource, Slot slot) {
-        if (!resource.isClass()
-                || resource.archived()
-                || resource.hasSessionAt(slot.start())
-                || resource.rules().isClosed(slot)) {
-            return Optional.empty();
-        }
-        List<Slot> sessions = replacements(resource, slot);
-        return sessions.stream()
-                .filter(session -> sessions.size() == 1
-                        && session.start().isAfter(now)
-                        && !resource.rules().isClosed(session))
-                .findFirst();
-    }
-
-    private List<Slot> replacements(Resource resource, Slot slot) {
-        return successors.computeIfAbsent(resource.id(), tx.schedules()::successors).stream()
-                .filter(next -> next.holdsSeatsFor(slot.start(), resource))
-                .map(next -> resource.sessionAt(next.newStart()))
-                .toList();
+        return HeldSeats.isDropped(resource, slot) ? held.of(resource).newTimeOfWaitlist(slot, now) : Optional.empty();
     }
 
     /** Returns the period from the first start to the last end of one or more times. */

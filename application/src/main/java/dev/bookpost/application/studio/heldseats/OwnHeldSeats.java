@@ -6,6 +6,7 @@ import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.booking.Occupancy;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.booking.Visit;
+import dev.bookpost.domain.studio.heldseats.HeldSeats;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Clock;
 import java.time.Instant;
@@ -29,20 +30,20 @@ public record OwnHeldSeats(Transactions transactions, Clock clock) {
     public List<Seat> among(List<Visit> upcoming) {
         Instant now = clock.instant();
         List<Visit> dropped = upcoming.stream()
-                .filter(visit -> HeldSessions.isAtOldTime(visit.booking(), visit.resource(), now))
+                .filter(visit -> HeldSeats.isAtOldTime(visit.booking(), visit.resource(), now))
                 .toList();
-        return dropped.isEmpty() ? List.of() : transactions.call(tx -> read(new HeldSessions(tx, now), dropped));
+        return dropped.isEmpty() ? List.of() : transactions.call(tx -> read(new HeldSeatReader(tx, now), dropped));
     }
 
     /** Returns the sessions in which a booking is sure of a seat, in order. They are the ones that emails name. */
     public List<Slot> sessionsFor(Visit visit) {
         Instant now = clock.instant();
         Booking booking = visit.booking();
-        if (!booking.state().isLive() || !HeldSessions.isAtOldTime(booking, visit.resource(), now)) {
+        if (!HeldSeats.isAtOldTime(booking, visit.resource(), now)) {
             return List.of();
         }
         return transactions
-                .call(tx -> SeatHolds.read(tx, visit.resource(), now))
+                .call(tx -> new HeldSeatReader(tx, now).safeSessions(visit.resource()))
                 .safeSessions(booking.slot())
                 .sorted()
                 .map(visit.resource()::sessionAt)
@@ -69,7 +70,7 @@ public record OwnHeldSeats(Transactions transactions, Clock clock) {
         return among(upcoming).stream().collect(Collectors.toMap(Seat::start, Seat::booking, (first, second) -> first));
     }
 
-    private static List<Seat> read(HeldSessions held, List<Visit> dropped) {
+    private static List<Seat> read(HeldSeatReader held, List<Visit> dropped) {
         return dropped.stream()
                 .flatMap(visit -> held.startsFor(visit.booking(), visit.resource()).stream()
                         .map(start -> new Seat(visit.booking(), start)))

@@ -1,9 +1,5 @@
 /**
- * Holds seats in a class's new sessions for the members who are still booked at its old times.
- *
- * <p>For example, Monday's class moves from 9:00 to 10:00, and Ann is booked at 9:00. {@code ChangedSessions} stores that
- * 10:00 replaces 9:00, and {@code SeatHolds} works out that it has a seat for her. Nobody else can take that seat until her
- * booking is moved or cancelled. {@code HeldSessions} and {@code OwnHeldSeats} find it for her, and {@code HeldSeats} in the
- * persistence adapter counts it as taken.
+ * Reads and stores what {@link dev.bookpost.domain.studio.heldseats} decides, whose overview has an example. {@code ChangedSessions}
+ * stores the result of an edit, {@code HeldSeatReader} reads it in a transaction, and {@code OwnHeldSeats} reads it for a member's pages.
  */
 package dev.bookpost.application.studio.heldseats;

@@ -2,7 +2,7 @@ package dev.bookpost.application.studio.series;
 
 import dev.bookpost.application.studio.bookingfacts.MemberPasses;
 import dev.bookpost.application.studio.bookingfacts.OwnOverlaps;
-import dev.bookpost.application.studio.heldseats.HeldSessions;
+import dev.bookpost.application.studio.heldseats.HeldSeatReader;
 import dev.bookpost.application.studio.lifecycle.RequestRules;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
@@ -94,7 +94,7 @@ public record CourseDates(Transactions transactions, Clock clock) {
             this.memberId = member.id();
             this.resource = resource;
             List<Booking> upcoming = tx.bookings().findAhead(memberId, now);
-            HeldSessions held = new HeldSessions(tx, now);
+            HeldSeatReader held = new HeldSeatReader(tx, now);
             for (Booking booking : upcoming) {
                 if (booking.resourceId().equals(resource.id())) {
                     ownStarts.add(booking.slot().start());

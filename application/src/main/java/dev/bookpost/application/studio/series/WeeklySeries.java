@@ -8,7 +8,7 @@ import dev.bookpost.application.studio.booking.ChangeConsent;
 import dev.bookpost.application.studio.bookingfacts.BookingView;
 import dev.bookpost.application.studio.bookingfacts.SeriesLimit;
 import dev.bookpost.application.studio.emails.SeriesEmails;
-import dev.bookpost.application.studio.heldseats.HeldSessions;
+import dev.bookpost.application.studio.heldseats.HeldSeatReader;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
 import dev.bookpost.application.studio.lifecycle.Seats;
 import dev.bookpost.application.studio.lifecycle.Seats.SeatRequest;
@@ -182,7 +182,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
 
     /** Returns the sessions that hold a seat for one of her bookings. She would pay twice for booking them. */
     private Set<Instant> heldStarts(BookingLocks locks, UUID resourceId, List<Booking> upcoming) {
-        HeldSessions held = new HeldSessions(locks.tx(), clock.instant());
+        HeldSeatReader held = new HeldSeatReader(locks.tx(), clock.instant());
         Resource resource = locks.resource(resourceId);
         return upcoming.stream()
                 .flatMap(booking -> held.startsFor(booking, resource).stream())

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Works out which sessions of a class's new hours a dropped session may have become. It is not thread-safe. */
+/** The step of {@link HeldSeats} that pairs a dropped session with those of the class's new hours. It is not thread-safe. */
 @NullMarked
-public final class SessionMatcher {
+final class SessionMatcher {
     /** A move goes to the nearest day with the new weekly time. */
     private static final int MAX_DAYS_MOVED = 3;
 
@@ -32,7 +32,7 @@ public final class SessionMatcher {
     private final Optional<Instant> onlyAfter;
     private final Map<LocalDate, Day> days = new HashMap<>();
 
-    public SessionMatcher(TimeRules before, TimeRules after, Instant now) {
+    SessionMatcher(TimeRules before, TimeRules after, Instant now) {
         this.before = before;
         this.after = after;
         this.onlyBefore = Workshop.onlySession(before, now);
@@ -43,7 +43,7 @@ public final class SessionMatcher {
      * Takes a start that the new rules do not have. If it was the only upcoming session and the new rules have only one, that is its
      * successor, however far away it is. Otherwise the weekly times decide, and a successor may lie outside the first and last day.
      */
-    public List<Instant> successorsOf(Instant start) {
+    List<Instant> successorsOf(Instant start) {
         if (isOnlySession(start)) {
             return List.of(onlyAfter.orElseThrow());
         }
@@ -54,7 +54,7 @@ public final class SessionMatcher {
     }
 
     /** Whether this was the only upcoming session, and the new first or last day puts the class on another date. */
-    public boolean isPostponed(Instant start) {
+    boolean isPostponed(Instant start) {
         return isOnlySession(start) && !after.isWithinDays(start);
     }
 

@@ -1,6 +1,5 @@
 package dev.bookpost.domain.studio.timetable;
 
-import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Instant;
 import java.util.Collection;
@@ -18,13 +17,7 @@ public interface ScheduleRepository {
      *
      * @param cancelled whether it inherits a cancellation; otherwise it holds seats for the old session's members
      */
-    record Successor(Instant oldStart, Instant newStart, boolean cancelled) {
-
-        /** Whether this holds seats for an old start, in a session that the resource has. */
-        public boolean holdsSeatsFor(Instant start, Resource resource) {
-            return !cancelled && oldStart.equals(start) && resource.hasSessionAt(newStart);
-        }
-    }
+    record Successor(Instant oldStart, Instant newStart, boolean cancelled) {}
 
     List<Successor> successors(UUID resourceId);
 

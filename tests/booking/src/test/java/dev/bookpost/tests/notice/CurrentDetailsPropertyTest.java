@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.bookpost.application.studio.classmove.ClassMoves;
-import dev.bookpost.application.studio.heldseats.WeeklyTime;
 import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio;
 import java.io.IOException;

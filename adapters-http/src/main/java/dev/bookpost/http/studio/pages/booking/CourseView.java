@@ -1,10 +1,10 @@
 package dev.bookpost.http.studio.pages.booking;
 
 import dev.bookpost.application.studio.bookingfacts.Course;
-import dev.bookpost.application.studio.heldseats.WeeklyTime;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.text.Times;
 import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import dev.bookpost.http.studio.pages.Destination;
 import dev.bookpost.http.studio.pages.Page;
 import dev.bookpost.http.studio.pages.ResourceDays;

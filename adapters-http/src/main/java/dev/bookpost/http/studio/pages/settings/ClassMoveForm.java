@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.studio.classmove.ClassMoves;
 import dev.bookpost.application.studio.classmove.ClassMoves.Obstacle;
-import dev.bookpost.application.studio.heldseats.WeeklyTime;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.text.Times;
 import dev.bookpost.domain.studio.timetable.ScheduleRepository.Successor;
+import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import dev.bookpost.http.studio.pages.Form;
 import dev.bookpost.http.studio.pages.Page;
 import dev.bookpost.http.studio.pages.Pages;

@@ -1,13 +1,12 @@
-package dev.bookpost.application.studio.heldseats;
+package dev.bookpost.domain.studio.heldseats;
 
-import dev.bookpost.domain.studio.Transaction;
-import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.booking.SharedSchedule;
 import dev.bookpost.domain.studio.hours.TimeRules;
 import dev.bookpost.domain.studio.hours.Workshop;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.timetable.ScheduleRepository.Successor;
+import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,12 +16,13 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Works out which new sessions have seats for the members who are still booked at a class's old times.
+ * Works out which {@link HeldSeats} are guaranteed, so that pages and emails may promise them.
  *
  * <p>For example, five members are booked on Tuesday, and staff replace that session with one on Wednesday and one on
  * Thursday. The bookings stay on Tuesday until staff move them, so both new sessions hold five seats. The email that
@@ -38,14 +38,11 @@ import org.jspecify.annotations.NullMarked;
  *   <li>the five, together with the bookings and holds that overlap it, exceed the capacity.
  * </ul>
  *
- * <p>This class only reads. {@link ChangedSessions} stores the holds when the hours are saved, and the store's
- * {@code HeldSeats} keeps other members from booking those seats.
- *
  * @param holds the pairs of an old session that has live bookings and a new session that holds seats for them
  * @param claims the seats that the live bookings need, by the start of the time in which they need them
  */
 @NullMarked
-public record SeatHolds(
+public record SafeSessions(
         Resource resource,
         List<Successor> holds,
         NavigableMap<Instant, List<Claim>> claims,
@@ -54,40 +51,35 @@ public record SeatHolds(
     /** The seats that the bookings of one date need during a time and its break. */
     record Claim(Slot date, Slot during, int seats) {}
 
-    public static SeatHolds read(Transaction tx, Resource resource, Instant now) {
-        return read(tx, resource, new Filter(null, resource.id(), null, now, null), now);
-    }
-
-    /** Reads only the bookings that can compete with these dates, which are in order. */
-    public static SeatHolds near(Transaction tx, Resource resource, List<Slot> dates, Instant now) {
-        return read(
-                tx,
-                resource,
-                new Filter(null, resource.id(), null, now, dates.getLast().end().plus(TimeRules.LONGEST)),
-                now);
-    }
-
-    private static SeatHolds read(Transaction tx, Resource resource, Filter bookings, Instant now) {
-        Map<Slot, Integer> booked = tx.bookings().countLiveByTime(bookings);
+    /**
+     * Works out the claims of the upcoming bookings.
+     *
+     * @param booked the number of live bookings at each time
+     * @param schedules returns when teachers and rooms are in use during a period
+     */
+    public static SafeSessions of(
+            HeldSeats held, Map<Slot, Integer> booked, Function<Slot, SharedSchedule> schedules, Instant now) {
+        Resource resource = held.resource();
         Set<Instant> starts = booked.keySet().stream().map(Slot::start).collect(Collectors.toSet());
-        List<Successor> holds = tx.schedules().successors(resource.id()).stream()
-                .filter(next ->
-                        !next.cancelled() && starts.contains(next.oldStart()) && resource.hasSessionAt(next.newStart()))
+        List<Successor> holds = held.inSessions()
+                .filter(next -> starts.contains(next.oldStart()))
                 .toList();
-        SeatHolds read = new SeatHolds(resource, holds, new TreeMap<>(), scheduleFor(tx, resource, holds), now);
+        SafeSessions read =
+                new SafeSessions(resource, holds, new TreeMap<>(), scheduleFor(resource, holds, schedules), now);
         booked.forEach(read::claim);
         return read;
     }
 
-    /** Reads when teachers and rooms are in use during the new sessions, unless the resource needs neither. */
-    public static SharedSchedule scheduleFor(Transaction tx, Resource resource, List<Successor> holds) {
+    /** Returns when teachers and rooms are in use during the new sessions, unless the resource needs neither. */
+    public static SharedSchedule scheduleFor(
+            Resource resource, List<Successor> holds, Function<Slot, SharedSchedule> schedules) {
         if (holds.isEmpty() || !resource.requirements().isShared()) {
             return SharedSchedule.EMPTY;
         }
         List<Instant> starts = holds.stream().map(Successor::newStart).sorted().toList();
         Slot span =
                 new Slot(starts.getFirst(), resource.sessionAt(starts.getLast()).end());
-        return tx.bookings().sharedSchedule(resource.ownRules().withBreak(span));
+        return schedules.apply(resource.ownRules().withBreak(span));
     }
 
     /** Bookings that have no session to go to keep their seats at the old time. */

@@ -1,4 +1,4 @@
-package dev.bookpost.application.studio.heldseats;
+package dev.bookpost.domain.studio.timetable;
 
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.refusal.Refusal;

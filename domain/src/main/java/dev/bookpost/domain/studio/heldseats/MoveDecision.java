@@ -1,11 +1,11 @@
-package dev.bookpost.application.studio.heldseats;
+package dev.bookpost.domain.studio.heldseats;
 
-import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.hours.TimeRules;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.timetable.ScheduleRepository.Successor;
+import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -27,79 +28,73 @@ import org.jspecify.annotations.NullMarked;
  * it overlaps.
  */
 @NullMarked
-public record MoveDecision(
-        Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves, List<Successor> successors, Instant now) {
-    public static MoveDecision of(Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves, Instant now) {
-        return new MoveDecision(tx, resource, moves, tx.schedules().successors(resource.id()), now);
+public record MoveDecision(HeldSeats held, Map<WeeklyTime, WeeklyTime> moves, Instant now) {
+    private Resource resource() {
+        return held.resource();
     }
 
     /** Returns the decision to move only this time. */
     public MoveDecision with(WeeklyTime from, WeeklyTime to) {
-        return new MoveDecision(tx, resource, Map.of(from, to), successors, now);
-    }
-
-    /** Whether an old date can move. One that the first or last day leaves out needs a session that replaces it. */
-    public boolean canMove(Instant oldStart) {
-        return resource.ownRules().isWithinDays(oldStart)
-                || successors.stream().anyMatch(successor -> successor.holdsSeatsFor(oldStart, resource));
+        return new MoveDecision(held, Map.of(from, to), now);
     }
 
     /** Returns the session that one at an old time becomes, whether or not it can be booked. */
     public Optional<Slot> target(Instant oldStart) {
-        return Optional.ofNullable(moves.get(WeeklyTime.of(resource.sessionAt(oldStart), resource)))
-                .filter(time -> canMove(oldStart))
+        return Optional.ofNullable(moves.get(WeeklyTime.of(resource().sessionAt(oldStart), resource())))
+                .filter(time -> held.canMove(oldStart))
                 .map(time -> storedSuccessor(oldStart, time).orElseGet(() -> nearest(oldStart, time)));
     }
 
     /** A stored successor comes first, because a postponed workshop can be weeks away from the nearest day with its weekly time. */
     private Optional<Slot> storedSuccessor(Instant oldStart, WeeklyTime time) {
-        return successors.stream()
+        return held.successors().stream()
                 .filter(successor ->
-                        successor.oldStart().equals(oldStart) && resource.hasSessionAt(successor.newStart()))
-                .map(successor -> resource.sessionAt(successor.newStart()))
-                .filter(session -> WeeklyTime.of(session, resource).equals(time))
+                        successor.oldStart().equals(oldStart) && resource().hasSessionAt(successor.newStart()))
+                .map(successor -> resource().sessionAt(successor.newStart()))
+                .filter(session -> WeeklyTime.of(session, resource()).equals(time))
                 .findFirst();
     }
 
     private Slot nearest(Instant oldStart, WeeklyTime time) {
-        ZoneId zone = resource.rules().zone();
-        return resource.sessionAt(
-                time.near(LocalDate.ofInstant(oldStart, zone)).atZone(zone).toInstant());
+        ZoneId zone = resource().rules().zone();
+        return resource()
+                .sessionAt(time.near(LocalDate.ofInstant(oldStart, zone))
+                        .atZone(zone)
+                        .toInstant());
     }
 
     /** Whether any of these times has a new one that is upcoming and open. An inherited cancellation may yet be lifted. */
     public boolean couldMoveAny(Set<Slot> oldTimes) {
         return oldTimes.stream()
                 .flatMap(old -> target(old.start()).stream())
-                .filter(slot -> resource.ownRules().isWithinDays(slot.start()))
+                .filter(slot -> resource().ownRules().isWithinDays(slot.start()))
                 .anyMatch(slot -> slot.start().isAfter(now)
-                        && (!resource.rules().isClosed(slot)
-                                || successors.stream()
+                        && (!resource().rules().isClosed(slot)
+                                || held.successors().stream()
                                         .anyMatch(successor -> successor.cancelled()
                                                 && successor.newStart().equals(slot.start()))));
     }
 
     /** Returns the resource with its cancelled dates at the chosen times. A session that has bookings stays open. */
-    public Resource withCancelledDates() {
+    public Resource withCancelledDates(Predicate<Slot> hasBookings) {
         Set<Instant> undecided = undecided()
                 .filter(Successor::cancelled)
                 .map(Successor::newStart)
                 .collect(Collectors.toSet());
-        List<Successor> cancelled = Stream.concat(successors.stream(), cancelledAtOldTimes())
-                .filter(successor ->
-                        successor.cancelled() && resource.rules().isClosed(resource.sessionAt(successor.newStart())))
+        List<Successor> cancelled = Stream.concat(held.successors().stream(), cancelledAtOldTimes())
+                .filter(successor -> successor.cancelled()
+                        && resource().rules().isClosed(resource().sessionAt(successor.newStart())))
                 .filter(this::isDecided)
                 .toList();
-        Resource decided = resource;
+        Resource decided = resource();
         for (Successor successor : cancelled) {
             if (!undecided.contains(successor.newStart())) {
-                decided = decided.reopened(resource.sessionAt(successor.newStart()));
+                decided = decided.reopened(resource().sessionAt(successor.newStart()));
             }
         }
         for (Successor successor : cancelled) {
             Slot session = target(successor.oldStart()).orElseThrow();
-            if (resource.ownRules().isClosed(session)
-                    || tx.bookings().liveAt(resource.id(), session).isEmpty()) {
+            if (resource().ownRules().isClosed(session) || !hasBookings.test(session)) {
                 decided = decided.closedDuring(session, now);
             }
         }
@@ -108,62 +103,69 @@ public record MoveDecision(
 
     /** These were cancelled after the hours had changed. A cancellation ends with its day. */
     private Stream<Successor> cancelledAtOldTimes() {
-        TimeRules own = resource.ownRules();
+        TimeRules own = resource().ownRules();
         LocalDate today = LocalDate.ofInstant(now, own.zone());
         return own.closures().stream()
                 .filter(closure -> !closure.from().toLocalDate().isBefore(today))
                 .filter(closure ->
                         closure.from().plusMinutes(own.shortestLength()).equals(closure.to()))
                 .map(closure -> closure.from().atZone(own.zone()).toInstant())
-                .filter(start -> own.isWithinDays(start) && !resource.hasSessionAt(start))
+                .filter(start -> own.isWithinDays(start) && !resource().hasSessionAt(start))
                 .map(start -> new Successor(start, start, true));
     }
 
     /** Whether the move can free or take seats in a current session. */
     public boolean affects(Slot session) {
-        return moves.containsValue(WeeklyTime.of(session, resource))
-                || holds().anyMatch(hold -> resource.sessionAt(hold.newStart()).overlaps(session));
+        return moves.containsValue(WeeklyTime.of(session, resource()))
+                || held.holds()
+                        .anyMatch(hold -> resource().sessionAt(hold.newStart()).overlaps(session));
     }
 
     /**
-     * Frees the seats of the bookings that are about to move. A group gives its seats to another only in exchange, because
+     * Returns the successors without the seats of the bookings that are about to move. A group gives its seats to another only in exchange, because
      * its own move may fail or come later.
      */
-    public void releaseSeats(Set<Instant> moving) {
-        Set<Instant> holding = holds().map(Successor::oldStart).collect(Collectors.toSet());
+    public List<Successor> whileMoving(Set<Instant> moving) {
+        Set<Instant> holding = held.holds().map(Successor::oldStart).collect(Collectors.toSet());
         Set<Instant> wantedForNothing = moving.stream()
                 .filter(start -> !holding.contains(start))
                 .flatMap(start -> target(start).stream())
                 .map(Slot::start)
                 .collect(Collectors.toSet());
-        store(Stream.concat(
-                undecided()
-                        .filter(successor ->
-                                inExchangeFor(successor, moving).findAny().isEmpty()),
-                holds().filter(hold -> wantedForNothing.contains(hold.newStart()))));
+        return Stream.concat(
+                        undecided()
+                                .filter(successor -> inExchangeFor(successor, moving)
+                                        .findAny()
+                                        .isEmpty()),
+                        held.holds().filter(hold -> wantedForNothing.contains(hold.newStart())))
+                .distinct()
+                .toList();
     }
 
-    /** Holds seats again for the bookings that had to stay, and for the times that staff left for later. */
-    public void holdSeats(List<Booking> stayed, Set<Instant> vacated) {
+    /** Returns the successors that hold seats for the bookings that had to stay, and for the times that staff left for later. */
+    public List<Successor> afterMoving(List<Booking> stayed, Set<Instant> vacated) {
         List<Successor> kept = new ArrayList<>(undecided().toList());
         for (Instant start : stayed.stream()
                 .map(booking -> booking.slot().start())
                 .distinct()
                 .toList()) {
             List<Successor> own =
-                    holds().filter(hold -> hold.oldStart().equals(start)).toList();
+                    held.holds().filter(hold -> hold.oldStart().equals(start)).toList();
             kept.addAll(
                     own.isEmpty()
                             ? List.of(new Successor(
                                     start, target(start).orElseThrow().start(), false))
                             : own);
         }
-        store(Stream.concat(kept.stream(), kept.stream().flatMap(hold -> inExchangeFor(hold, vacated))));
+        return Stream.concat(kept.stream(), kept.stream().flatMap(hold -> inExchangeFor(hold, vacated)))
+                .distinct()
+                .toList();
     }
 
     /** If the 9:00 group moves to the session held for the 18:00 group, the latter gets the seats held for the former. */
     private Stream<Successor> inExchangeFor(Successor given, Set<Instant> moving) {
-        return holds().filter(other -> !given.cancelled() && !other.oldStart().equals(given.oldStart()))
+        return held.holds()
+                .filter(other -> !given.cancelled() && !other.oldStart().equals(given.oldStart()))
                 .filter(other -> moving.contains(other.oldStart()))
                 .filter(other -> target(other.oldStart())
                         .filter(slot -> slot.start().equals(given.newStart()))
@@ -171,14 +173,8 @@ public record MoveDecision(
                 .map(other -> new Successor(given.oldStart(), other.newStart(), false));
     }
 
-    private Stream<Successor> holds() {
-        return successors.stream()
-                .filter(successor ->
-                        !successor.cancelled() && !successor.newStart().equals(successor.oldStart()));
-    }
-
     private Stream<Successor> undecided() {
-        return successors.stream().filter(successor -> !isDecided(successor));
+        return held.successors().stream().filter(successor -> !isDecided(successor));
     }
 
     /** A cancellation whose new time has passed is still followed, because a later edit can bring it back. */
@@ -186,9 +182,5 @@ public record MoveDecision(
         return target(successor.oldStart())
                 .filter(slot -> !successor.cancelled() || slot.start().isAfter(now))
                 .isPresent();
-    }
-
-    private void store(Stream<Successor> successors) {
-        tx.schedules().replaceSuccessors(resource.id(), successors.distinct().toList());
     }
 }
