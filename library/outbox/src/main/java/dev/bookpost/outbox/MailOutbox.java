@@ -41,7 +41,8 @@ public interface MailOutbox extends AutoCloseable {
      * @throws IllegalArgumentException if the email is incomplete, or has text that the database cannot store, or if
      *     neither it nor the outbox has a sender; the transaction stays usable
      * @throws IllegalStateException if the connection is in auto-commit mode
-     * @throws SQLException if the database fails; roll the transaction back
+     * @throws SQLException if the database fails. This call has then changed nothing, and your other changes can still
+     *     commit, unless the database has ended the transaction, as MySQL does after a deadlock
      */
     UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException;
 
@@ -50,7 +51,8 @@ public interface MailOutbox extends AutoCloseable {
      * commits. Its copies to other recipients are not affected.
      *
      * @return false if the email is in flight, finished or unknown
-     * @throws SQLException if the database fails; roll the transaction back
+     * @throws SQLException if the database fails. This call has then changed nothing, and your other changes can still
+     *     commit, unless the database has ended the transaction, as MySQL does after a deadlock
      */
     boolean withdraw(Connection connection, UUID id) throws SQLException;
 

@@ -15,6 +15,7 @@ import dev.bookpost.domain.outbox.contents.StoredCodes;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,8 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
 
     static final Condition IS_WITHDRAWABLE = Lane.IS_WAITING.or(Lane.DEAD.hasEmail());
 
+    private static final int ENGINE_LACKS_SAVEPOINTS = 1178;
+
     CallerWrites keeping(@Nullable String keptSubject) {
         return new CallerWrites(db, keptSubject);
     }
@@ -66,16 +69,28 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
 
     /** Returns the id in the first sibling's code or, if that sibling is a duplicate, the id of its original. */
     UUID addSiblings(TrackingCode firstCode, List<EncodedEmail> siblings) {
-        boolean isPlainAdd = siblings.size() == 1 && subject == null; // which releases its key without a savepoint
-        if (isPlainAdd || siblings.getFirst().message().dedupKey() == null) {
+        // A failed statement undoes only itself, and a single email releases its key without a savepoint.
+        if (siblings.size() == 1 || !trySavepoint()) {
             return addEach(firstCode, siblings);
         }
-        db.execute("savepoint bookpost_copies");
         try {
             return addEach(firstCode, siblings);
         } catch (DataAccessException e) {
-            // If the application commits, the first key must not swallow a retry.
+            // If the application commits, no recipient may get the email, and the first key must not swallow a retry.
             undoAfter(e, () -> db.execute("rollback to savepoint bookpost_copies"));
+            throw e;
+        }
+    }
+
+    /** MariaDB refuses a savepoint after the transaction has read an Aria table. The emails can still be stored. */
+    private boolean trySavepoint() {
+        try {
+            db.execute("savepoint bookpost_copies");
+            return true;
+        } catch (DataAccessException e) {
+            if (e.getCause() instanceof SQLException cause && cause.getErrorCode() == ENGINE_LACKS_SAVEPOINTS) {
+                return false;
+            }
             throw e;
         }
     }

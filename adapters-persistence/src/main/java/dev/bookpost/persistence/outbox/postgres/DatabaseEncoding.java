@@ -2,12 +2,12 @@ package dev.bookpost.persistence.outbox.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.bookpost.persistence.jdbc.SessionProbe;
+import dev.bookpost.persistence.jdbc.CallerSavepoint;
 import dev.bookpost.persistence.outbox.sql.Savepoints;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,32 +23,23 @@ final class DatabaseEncoding {
     private static final String UNTRANSLATABLE_CHARACTER = "22P05";
     private static final Pattern REPORTED_BYTES = Pattern.compile("0x[0-9a-f]{2}( 0x[0-9a-f]{2}){1,3}");
 
-    /** A write on the application's connection. */
-    interface Write<T> {
-        T run() throws SQLException;
-    }
-
     private volatile @Nullable String name;
 
-    /** Runs the write. In a UTF-8 database that is all, and in any other it gets a savepoint. */
-    <T> T write(Connection connection, Write<T> write) throws SQLException {
-        String encoding = name(connection);
-        SessionProbe session = new SessionProbe(connection);
-        if (encoding.equals("UTF8") || !session.isInTransaction()) {
-            return write.run();
-        }
-        session.executeSavepointCommand("savepoint bookpost_encoding");
+    /** Runs the work as {@link CallerSavepoint#around} does, and explains a failure that the encoding has caused. */
+    <T> T write(Connection connection, boolean isOneWrite, CallerSavepoint.Work<T> work) throws SQLException {
         try {
-            T result = write.run();
-            session.executeSavepointCommand("release savepoint bookpost_encoding");
-            return result;
+            return CallerSavepoint.around(connection, isOneWrite, savepoint -> {
+                if (!name(savepoint).equals("UTF8")) {
+                    savepoint.setNow(); // a driver that sends values as text would lose it with the statement
+                }
+                return work.run(savepoint);
+            });
         } catch (SQLException e) {
             if (!UNTRANSLATABLE_CHARACTER.equals(e.getSQLState())) {
                 throw e;
             }
-            session.executeSavepointCommand("rollback to savepoint bookpost_encoding");
             throw new IllegalArgumentException(
-                    "The email has characters that the database's encoding, " + encoding + ", cannot hold" + example(e)
+                    "The email has characters that the database's encoding, " + name + ", cannot hold" + example(e)
                             + ". Remove them, or use a UTF8 database",
                     e);
         }
@@ -76,11 +67,11 @@ final class DatabaseEncoding {
                 : "";
     }
 
-    private String name(Connection connection) throws SQLException {
+    private String name(CallerSavepoint savepoint) throws SQLException {
         String known = name;
         if (known == null) {
-            try (Statement statement = connection.createStatement();
-                    ResultSet result = statement.executeQuery("show server_encoding")) {
+            try (PreparedStatement statement = savepoint.prepareStatement("show server_encoding");
+                    ResultSet result = statement.executeQuery()) {
                 result.next();
                 known = result.getString(1);
                 name = known;

@@ -19,7 +19,9 @@ import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.domain.outbox.store.OutboxStore;
+import dev.bookpost.persistence.jdbc.CallerSavepoint;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import dev.bookpost.persistence.jdbc.SessionProbe;
 import dev.bookpost.persistence.outbox.sql.FloodQueries;
 import dev.bookpost.persistence.outbox.sql.JooqCaptures;
 import dev.bookpost.persistence.outbox.sql.JooqTally;
@@ -158,30 +160,37 @@ public final class JooqOutboxStore implements OutboxStore {
 
     @Override
     public UUID add(Connection connection, SiblingEmails siblings) throws SQLException {
-        UUID first = insert(connection, siblings.emails().getFirst());
-        addOthersAndSubject(connection, siblings, first);
-        return first;
-    }
-
-    private UUID insert(Connection connection, EncodedEmail email) throws SQLException {
-        return encoding.write(connection, () -> inserts.insert(connection, email));
+        return encoding.write(connection, isOneRow(siblings), savepoint -> {
+            UUID first = inserts.insert(savepoint, siblings.emails().getFirst());
+            addOthersAndSubject(savepoint, siblings, first);
+            return first;
+        });
     }
 
     @Override
     public AddedEmail addReturningCode(Connection connection, SiblingEmails siblings, @Nullable UUID sharedId)
             throws SQLException {
-        EncodedEmail email = siblings.emails().getFirst();
-        AddedEmail first = encoding.write(connection, () -> inserts.insertReturningCode(connection, email, sharedId));
-        addOthersAndSubject(connection, siblings, first.id());
-        return first;
+        return encoding.write(connection, isOneRow(siblings), savepoint -> {
+            AddedEmail first =
+                    inserts.insertReturningCode(savepoint, siblings.emails().getFirst(), sharedId);
+            addOthersAndSubject(savepoint, siblings, first.id());
+            return first;
+        });
     }
 
-    private void addOthersAndSubject(Connection connection, SiblingEmails siblings, UUID firstId) throws SQLException {
+    private static boolean isOneRow(SiblingEmails siblings) {
+        return siblings.emails().size() == 1
+                && siblings.emails().getFirst().contentKey() == null
+                && siblings.keptSubject() == null;
+    }
+
+    private void addOthersAndSubject(CallerSavepoint connection, SiblingEmails siblings, UUID firstId)
+            throws SQLException {
         List<EncodedEmail> emails = siblings.emails();
         List<UUID> ids = new ArrayList<>(List.of(firstId));
         if (emails.size() > 1 && !inserts.wasDuplicate(connection, emails.getFirst())) {
             for (EncodedEmail sibling : emails.subList(1, emails.size())) {
-                ids.add(insert(connection, sibling));
+                ids.add(inserts.insert(connection, sibling));
             }
         }
         if (siblings.keptSubject() != null) {
@@ -191,6 +200,12 @@ public final class JooqOutboxStore implements OutboxStore {
 
     @Override
     public boolean withdraw(Connection connection, UUID id) throws SQLException {
+        return new SessionProbe(connection).isInTransaction()
+                ? CallerSavepoint.around(connection, false, savepoint -> moveToHistory(savepoint.setNow(), id))
+                : moveToHistory(connection, id);
+    }
+
+    private boolean moveToHistory(Connection connection, UUID id) throws SQLException {
         try {
             DSLContext db = DSL.using(connection, SQLDialect.POSTGRES, qualifiedNames);
             return History.receive(

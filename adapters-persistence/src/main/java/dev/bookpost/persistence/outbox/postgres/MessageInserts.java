@@ -6,7 +6,7 @@ import dev.bookpost.domain.outbox.contents.AddedEmail;
 import dev.bookpost.domain.outbox.contents.EncodedEmail;
 import dev.bookpost.domain.outbox.contents.NewMessage;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
-import java.sql.Connection;
+import dev.bookpost.persistence.jdbc.CallerSavepoint;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -44,11 +44,14 @@ final class MessageInserts {
                 + " set subject = ? where id = any (?::uuid[]) and subject is null and enqueued_at = now()";
     }
 
-    UUID insert(Connection connection, EncodedEmail email) throws SQLException {
-        return store(connection, email, storeSharedContents(connection, email));
+    /** A plain insert is quicker than the function, which is left to find the original of a duplicate. */
+    UUID insert(CallerSavepoint connection, EncodedEmail email) throws SQLException {
+        UUID contentId = storeSharedContents(connection, email);
+        Optional<TrackingCode> inserted = tracked.insertIfNew(connection, email, contentId);
+        return inserted.isPresent() ? inserted.get().emailId() : store(connection, email, contentId);
     }
 
-    AddedEmail insertReturningCode(Connection connection, EncodedEmail email, @Nullable UUID sharedId)
+    AddedEmail insertReturningCode(CallerSavepoint connection, EncodedEmail email, @Nullable UUID sharedId)
             throws SQLException {
         UUID contentId = storeSharedContents(connection, email);
         Optional<TrackingCode> inserted = tracked.insertIfNew(connection, email, contentId);
@@ -60,7 +63,7 @@ final class MessageInserts {
     }
 
     /** Stores the contents unless a sibling has, and returns their id. Returns null if the email shares none. */
-    private @Nullable UUID storeSharedContents(Connection connection, EncodedEmail email) throws SQLException {
+    private @Nullable UUID storeSharedContents(CallerSavepoint connection, EncodedEmail email) throws SQLException {
         UUID key = email.contentKey();
         if (key == null) {
             return null;
@@ -71,7 +74,7 @@ final class MessageInserts {
                 : share(connection, key, email.contents().get());
     }
 
-    private UUID store(Connection connection, EncodedEmail email, @Nullable UUID contentId) throws SQLException {
+    private UUID store(CallerSavepoint connection, EncodedEmail email, @Nullable UUID contentId) throws SQLException {
         NewMessage message = email.message();
         try (PreparedStatement statement = connection.prepareStatement(store)) {
             statement.setString(1, message.recipient().value());
@@ -90,7 +93,7 @@ final class MessageInserts {
     }
 
     /** Sets the subject of emails that this transaction has stored. The original of a duplicate is neither changed nor locked. */
-    void keepSubject(Connection connection, List<UUID> ids, String subject) throws SQLException {
+    void keepSubject(CallerSavepoint connection, List<UUID> ids, String subject) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(keepSubject)) {
             statement.setString(1, subject);
             statement.setString(2, ids.stream().map(UUID::toString).collect(Collectors.joining(",", "{", "}")));
@@ -99,12 +102,12 @@ final class MessageInserts {
     }
 
     /** Takes the first email with its contents, which are deleted again if it is a duplicate. */
-    boolean wasDuplicate(Connection connection, EncodedEmail first) throws SQLException {
+    boolean wasDuplicate(CallerSavepoint connection, EncodedEmail first) throws SQLException {
         UUID key = first.contentKey();
         return first.message().dedupKey() != null && key != null && share(connection, key, null) == null;
     }
 
-    private @Nullable UUID share(Connection connection, UUID key, @Nullable String contents) throws SQLException {
+    private @Nullable UUID share(CallerSavepoint connection, UUID key, @Nullable String contents) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(share)) {
             statement.setObject(1, key);
             statement.setString(2, contents);

@@ -5,7 +5,7 @@ import dev.bookpost.domain.outbox.contents.NewMessage;
 import dev.bookpost.domain.outbox.contents.References;
 import dev.bookpost.domain.outbox.contents.StoredCodes;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
-import java.sql.Connection;
+import dev.bookpost.persistence.jdbc.CallerSavepoint;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -55,7 +55,7 @@ final class TrackedInserts {
     }
 
     /** Returns the email's code, or nothing if its deduplication key is taken. */
-    Optional<TrackingCode> insertIfNew(Connection connection, EncodedEmail email, @Nullable UUID contentId)
+    Optional<TrackingCode> insertIfNew(CallerSavepoint connection, EncodedEmail email, @Nullable UUID contentId)
             throws SQLException {
         NewMessage message = email.message();
         UUID id = UUID.randomUUID();
@@ -90,7 +90,7 @@ final class TrackedInserts {
     }
 
     /** Reads the history too, because the original of a duplicate may have been sent. */
-    Optional<TrackingCode> codeOfOriginal(Connection connection, UUID id, boolean isShared) throws SQLException {
+    Optional<TrackingCode> codeOfOriginal(CallerSavepoint connection, UUID id, boolean isShared) throws SQLException {
         if (!isSafeToRead(connection)) {
             return Optional.empty();
         }
@@ -109,7 +109,7 @@ final class TrackedInserts {
     }
 
     /** Under SERIALIZABLE, a read would conflict with other transactions' enqueues. */
-    private boolean isSafeToRead(Connection connection) throws SQLException {
+    private boolean isSafeToRead(CallerSavepoint connection) throws SQLException {
         try (PreparedStatement statement =
                 connection.prepareStatement("select current_setting('transaction_isolation') <> 'serializable'"
                         + " and has_table_privilege(to_regclass(?), 'select')".repeat(readTables.size()))) {

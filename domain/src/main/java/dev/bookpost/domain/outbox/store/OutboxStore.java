@@ -35,7 +35,8 @@ public interface OutboxStore extends OutboxTransactions, OperatorTransactions {
 
     /**
      * Stores the siblings of one message in the connection's transaction. If the first is a duplicate, it adds none: the
-     * keys of the others contain their addresses, so erasure removes them.
+     * keys of the others contain their addresses, so erasure removes them. If it throws, it has stored none, and the
+     * transaction can go on unless the database has ended it.
      *
      * @return the first one's id, or that of the first email with the same deduplication key
      * @throws IllegalArgumentException if the database cannot hold them; the transaction must stay usable

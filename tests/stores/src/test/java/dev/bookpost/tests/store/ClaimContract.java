@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.contents.NewMessage;
 import dev.bookpost.domain.outbox.contents.SiblingEmails;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
 import dev.bookpost.domain.outbox.store.OutboxTransactions;
+import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.outbox.OutboxContract;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -77,10 +78,12 @@ abstract class ClaimContract extends OutboxContract {
                 mail.expiresAt(),
                 null,
                 mail.bulk());
-        try (Connection connection = database.pool.getConnection()) {
-            return database.store.add(
+        try (Connection connection = Jdbc.begin(database.pool)) {
+            UUID id = database.store.add(
                     connection,
                     new SiblingEmails(List.of(new EncodedEmail(message, version, () -> contents, "{}", null)), null));
+            connection.commit();
+            return id;
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

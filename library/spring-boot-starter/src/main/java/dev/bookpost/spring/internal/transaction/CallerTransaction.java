@@ -2,6 +2,7 @@ package dev.bookpost.spring.internal.transaction;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.bookpost.persistence.jdbc.CallerSavepoint;
 import dev.bookpost.persistence.jdbc.OwnConnections.Work;
 import dev.bookpost.persistence.jdbc.SessionProbe;
 import jakarta.persistence.EntityTransaction;
@@ -25,9 +26,8 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Keeps a failure of the outbox from silently undoing the application's transaction.
  *
- * <p>For example, an application saves a member, sends an email and catches the exception. PostgreSQL aborts a transaction
- * at its first error, and then answers COMMIT with a rollback, so the member would be lost. A savepoint limits the failure
- * to our statements. If the savepoint is gone too, as after a deadlock on MySQL, the application's commit throws.
+ * <p>The library undoes a call that fails. This adds what only Spring can do: if the application's own changes are gone too, as
+ * after a deadlock on MySQL, its commit throws. A savepoint shows whether they are, and also undoes a {@code send} of several messages.
  *
  * <p>If the database refuses the savepoint, as MariaDB does after reading an Aria table, the email is stored without one. A
  * database failure then makes the commit throw, and an invalid message leaves the earlier ones of its call queued. The same
@@ -41,6 +41,21 @@ record CallerTransaction(DataSource dataSource) {
     private static final boolean HAS_JPA = Stream.of(
                     "org.springframework.orm.jpa.EntityManagerHolder", "jakarta.persistence.EntityManager")
             .allMatch(name -> ClassUtils.isPresent(name, CallerTransaction.class.getClassLoader()));
+
+    /** Makes one call of the library. On PostgreSQL, its own savepoint is enough. */
+    <T> T withOneCall(Connection connection, Work<T> call) throws SQLException {
+        if (!new SessionProbe(connection).isPostgres()) {
+            return withSavepoint(connection, call);
+        }
+        try {
+            return call.run(connection);
+        } catch (SQLException | RuntimeException | Error failure) {
+            if (CallerSavepoint.hasLostTransaction(failure)) {
+                markRollbackOnly();
+            }
+            throw failure;
+        }
+    }
 
     /** Runs the work on the transaction's connection. If it throws, everything that it wrote is undone. */
     <T> T withSavepoint(Connection connection, Work<T> work) throws SQLException {

@@ -61,7 +61,7 @@ public final class Enqueuer {
             return enqueueInNewTransaction(List.of(email)).getFirst();
         }
         nonAtomicSends.onSendInTransaction();
-        return inCurrentTransaction(connection -> store(requireDispatchedDatabase(connection), email));
+        return inCurrentTransaction(1, connection -> store(requireDispatchedDatabase(connection), email));
     }
 
     private List<UUID> storeAll(Connection connection, List<OutgoingEmail> emails) throws SQLException {
@@ -98,14 +98,16 @@ public final class Enqueuer {
 
     /** Cancels a queued or dead email in the current transaction. */
     public boolean withdraw(UUID id) {
-        return inCurrentTransaction(connection -> outbox.withdraw(connection, id));
+        return inCurrentTransaction(1, connection -> outbox.withdraw(connection, id));
     }
 
-    private <T> T inCurrentTransaction(Work<T> work) {
+    private <T> T inCurrentTransaction(int calls, Work<T> work) {
         requireTransaction();
         boolean mayCommit = TransactionStates.of(dataSource) != TransactionStates.State.OPEN && !mayHaveOuterWrites();
-        T result = Objects.requireNonNull(
-                jdbc.execute((Connection connection) -> callerTransaction.withSavepoint(connection, work)));
+        T result = Objects.requireNonNull(jdbc.execute((Connection connection) ->
+                calls == 1 && outbox instanceof JdbcMailOutbox && connections.isKnown(connection)
+                        ? callerTransaction.withOneCall(connection, work)
+                        : callerTransaction.withSavepoint(connection, work)));
         TransactionSynchronizationManager.registerSynchronization(
                 new CommitAndWakeUp(DataSourceUtils.getConnection(dataSource), mayCommit));
         return result;
@@ -151,7 +153,7 @@ public final class Enqueuer {
         boolean hasConnection = threadConnection.isManaged() || threadConnection.isAnotherManaged();
         if (hasConnection && TransactionStates.isTransactionOpen() && !isReadOnly() && !hasEnded() && !isCommitted()) {
             nonAtomicSends.onSendInTransaction();
-            inCurrentTransaction(connection -> storeAll(requireDispatchedDatabase(connection), emails));
+            inCurrentTransaction(emails.size(), connection -> storeAll(requireDispatchedDatabase(connection), emails));
             return;
         }
         if (!hasConnection && TransactionStates.isTransactionOpen()) {

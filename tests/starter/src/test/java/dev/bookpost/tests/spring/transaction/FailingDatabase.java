@@ -62,6 +62,10 @@ public final class FailingDatabase extends DriverManagerDataSource {
                     connection.close();
                     throw new SQLException("The server has gone away", "08006");
                 }
+                // A savepoint that shares its round trip with the failing statement has been set by then.
+                if (sql.matches("(?s)savepoint \\w+;.+")) {
+                    Jdbc.query(connection, sql.substring(0, sql.indexOf(';')));
+                }
                 Jdbc.query(connection, "select injected_failure");
             }
         }
