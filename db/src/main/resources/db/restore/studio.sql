@@ -1,4 +1,4 @@
--- Runs after every restore of the booking service, whether by its own command or by PostgreSQL's tools.
+-- Runs when any restore of the booking service is recorded, whether it was marked or detected.
 
 -- A request may have been approved, or an offer accepted, since the backup. Each gets its time again, so that staff can repeat that
 -- before the seat goes to someone else. An offer's time is that of WaitlistPromotion.

@@ -86,7 +86,7 @@ public final class Bookpost implements AutoCloseable {
         BookpostComposer composer = composer(settings, logo::get);
         OutboxStore storage = new JooqOutboxStore(pool, database.schema());
         OutboxWiring wiring = new OutboxWiring(settings, gateway, running);
-        RestoreCheck restores = wiring.checkForRestore(database, storage);
+        RestoreCheck restores = ServiceRestores.check(database, storage, !outboxOnly);
         OutboxRuntime outbox = new OutboxRuntime(wiring.options(), storage, clock, StudioResends.KEPT_KINDS, restores);
         RuntimeHealth health = outbox.health();
         ProviderWiring providers = wiring.providers(composer, storage);

@@ -2,13 +2,11 @@ package dev.bookpost.bootstrap;
 
 import dev.bookpost.application.outbox.bounces.RecordBounceUseCase;
 import dev.bookpost.application.outbox.dispatch.DispatchObserver;
-import dev.bookpost.application.outbox.restore.RestoreCheck;
 import dev.bookpost.application.outbox.runtime.OutboxAdapters;
 import dev.bookpost.application.outbox.runtime.OutboxAdapters.DispatcherRole;
 import dev.bookpost.application.outbox.runtime.OutboxOptions;
 import dev.bookpost.application.outbox.runtime.Running;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
-import dev.bookpost.db.schema.Scripts;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.MailGateway;
@@ -16,8 +14,6 @@ import dev.bookpost.domain.outbox.contents.PayloadCipher;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.http.outbox.webhook.AlertWebhook;
 import dev.bookpost.persistence.outbox.sql.AesPayloadCipher;
-import dev.bookpost.persistence.studio.Database;
-import dev.bookpost.persistence.studio.StudioRestoreTransactions;
 import dev.bookpost.smtp.outbox.bounces.ImapBounceSource;
 import dev.bookpost.smtp.outbox.mime.Composer;
 import dev.bookpost.smtp.outbox.payload.StoredTraces;
@@ -51,22 +47,6 @@ final class OutboxWiring {
         this.running = running;
         choice = settings.providers.choice(settings, replacement);
         options = options(settings);
-    }
-
-    /**
-     * Records a restore, if there has been one, and returns the check for later use. The booking service does not start unless that
-     * succeeds, because its jobs would give away the seats of requests that ran out since the backup.
-     */
-    RestoreCheck checkForRestore(Database database, OutboxStore store) {
-        if (settings.outboxSchema != null) {
-            RestoreCheck check = RestoreCheck.of(store);
-            check.checkIfPossible();
-            return check;
-        }
-        RestoreCheck check =
-                new RestoreCheck(store, new StudioRestoreTransactions(database, Scripts.read("db/restore/studio.sql")));
-        check.require();
-        return check;
     }
 
     CaptureMode captureMode() {

@@ -6,13 +6,13 @@ import dev.bookpost.db.backup.Restore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 
 /** The {@code restore} command. */
-@Command(name = "restore", description = "Restore a backup into an empty database, and leave the outbox paused.")
+@Command(
+        name = "restore",
+        description = "Restore a backup into an empty database. The service then starts with sending paused.")
 @NullMarked
 final class RestoreCommand extends BackupFileCommand {
 
@@ -32,27 +32,13 @@ final class RestoreCommand extends BackupFileCommand {
         for (String table : result.skippedTables()) {
             System.err.println("bookpost: The table " + table + " is not part of Bookpost and was not restored.");
         }
-        System.out.printf(
-                "Restored %,d rows. All sessions and API tokens have ended, and the outbox is paused.%n",
-                result.rows());
-        List<String> steps = new ArrayList<>();
-        steps.add("Put the original secret key in BOOKPOST_SECRET_KEY or, in embedded mode, in "
-                + SecretKeyFile.in(settings.dataDir));
-        steps.add("Start the service. Repeat the booking changes, erasures and discards made after the backup,"
-                + " and create new API tokens. Follow docs/booking/restore.md");
-        steps.add("Discard the new emails that members already have. Step 6 of that page says which to keep");
-        System.out.printf(
-                "Emails that may have been sent since the backup, now marked uncertain: %,d%n",
-                result.uncertainEmails());
-        if (result.uncertainEmails() > 0) {
-            steps.add(
-                    "Review the uncertain emails, and discard those that were sent: bookpost outbox list --state PENDING --uncertain --limit "
-                            + result.uncertainEmails());
-        }
-        steps.add("Resume sending: bookpost outbox resume");
-        System.out.println("Next steps:");
-        for (int i = 0; i < steps.size(); i++) {
-            System.out.println("  " + (i + 1) + ". " + steps.get(i));
-        }
+        System.out.printf("Restored %,d rows, and marked the database as restored.%n", result.rows());
+        System.out.printf("""
+                Next steps:
+                  1. Put the original secret key in BOOKPOST_SECRET_KEY or in %s
+                  2. Start the service. It ends all sessions and API tokens, sets the backup's due emails aside, and keeps sending paused
+                  3. Repeat the changes that were made after the backup. Follow docs/operating/restore.md#the-booking-service from step 4
+                  4. Resume sending: bookpost outbox resume
+                """, SecretKeyFile.in(settings.dataDir));
     }
 }

@@ -4,7 +4,6 @@ import static dev.bookpost.db.schema.MaintenanceTransaction.quote;
 
 import dev.bookpost.db.schema.MaintenanceTransaction;
 import dev.bookpost.db.schema.SchemaPart;
-import dev.bookpost.db.schema.Scripts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +21,7 @@ import org.postgresql.copy.PGCopyOutputStream;
  * Restores a {@link Backup} in one transaction. It builds the schema that the backup was taken from, loads the rows and
  * then applies the newer migrations, so backups of older releases are upgraded like any other database.
  *
- * <p>It clears leases and Kafka publication state. Like a backup, it streams, so a million rows need only a 32 MB heap.
+ * <p>It marks the database as restored, and the next start does the rest, as after any other restore. Like a backup, it streams, so a million rows need only a 32 MB heap.
  */
 @NullMarked
 public final class Restore {
@@ -31,10 +30,9 @@ public final class Restore {
      * What a restore did.
      *
      * @param rows the number of rows loaded
-     * @param uncertainEmails the number of queued emails that may have been sent since the backup
      * @param skippedTables tables in the backup that are not part of Bookpost
      */
-    public record Result(long rows, long uncertainEmails, List<String> skippedTables) {}
+    public record Result(long rows, List<String> skippedTables) {}
 
     private final MaintenanceTransaction transaction;
     private final Catalog catalog;
@@ -57,7 +55,7 @@ public final class Restore {
         }
     }
 
-    /** Restores into a schema that has no tables, and leaves the outbox paused. A failure changes nothing. */
+    /** Restores into a schema that has no tables, and marks it as restored. A failure changes nothing. */
     public static Result into(DataSource database, Path file) throws IOException, SQLException {
         try (BackupReader reader = new BackupReader(file);
                 MaintenanceTransaction transaction = MaintenanceTransaction.exclusive(database)) {
@@ -84,20 +82,15 @@ public final class Restore {
             throw reader.damaged();
         }
         SchemaPart.OUTBOX.migrate(transaction);
-        transaction.execute(Scripts.read("db/restore/outbox.sql"));
+        transaction.execute("update outbox_control set restored = true");
         if (parts.contains(SchemaPart.BOOKPOST)) {
             SchemaPart.BOOKPOST.migrate(transaction);
-            transaction.execute(Scripts.read("db/restore/bookpost.sql"));
-            transaction.execute(Scripts.read("db/restore/studio.sql"));
         }
         if (parts.contains(SchemaPart.SAMPLE)) {
             SchemaPart.SAMPLE.migrate(transaction);
         }
         transaction.execute("analyze " + Catalog.quoted(catalog.dataTables()));
-        String uncertain = transaction
-                .query("select count(*) from email_outbox where uncertain and not dead")
-                .getFirst();
-        return new Result(rows, Long.parseLong(uncertain), List.copyOf(skippedTables));
+        return new Result(rows, List.copyOf(skippedTables));
     }
 
     private boolean isAt(String keyword, int minFields) {

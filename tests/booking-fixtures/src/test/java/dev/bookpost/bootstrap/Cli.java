@@ -3,6 +3,8 @@ package dev.bookpost.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
+import dev.bookpost.persistence.studio.Database;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -66,6 +68,13 @@ public record Cli(int code, String out, String err) {
         settings.dbUrl = url;
         settings.dbPoolSize = size;
         return settings.pool();
+    }
+
+    /** Records a restore as the booking service does at its start, but starts nothing. */
+    public static void recordRestore(String url) {
+        try (HikariDataSource pool = pool(url, 1)) {
+            ServiceRestores.check(new Database(pool, null), new JooqOutboxStore(pool, null), true);
+        }
     }
 
     /** Asserts success and returns standard output. */

@@ -108,7 +108,6 @@ public abstract class SqlRestoreRepository implements RestoreRepository {
         return emails;
     }
 
-    /** {@code db/restore/outbox.sql} marks the same emails as uncertain. */
     private Condition mayHaveBeenSentBy(Instant time) {
         Condition isDue = queue.dueAt().le(time).or(queue.nextAttemptAt().le(time));
         return queue.state()

@@ -41,14 +41,14 @@ public interface RestoreRepository {
     /** Returns nothing if no restore was ever recorded. */
     Optional<SetAside> setAside();
 
-    /** Whether sending is paused because of a restore. Only the booking service and its commands do that, and so only on PostgreSQL. */
+    /** Whether sending is paused because of a restore. Only the booking service does that, and so only on PostgreSQL. */
     default boolean isPausedByRestore() {
         return false;
     }
 
     /**
-     * Counts the emails that may have been sent since the backup and have stayed queued since the restore, up to {@link Overview#MOST_COUNTED}. The command
-     * {@code restore} leaves them so, instead of setting them aside. It can read the whole queue.
+     * Counts the emails that may have been sent since the backup and have stayed queued since the restore, up to {@link Overview#MOST_COUNTED}. Only a
+     * database that the command {@code restore} of 0.12 or earlier has loaded has any. It can read the whole queue.
      */
     default int countStillQueued() {
         return 0;

@@ -66,6 +66,7 @@ class BackupTest {
         Cli restore = Cli.on(target.url(), "restore", backup.toString());
         assertThat(restore.succeeded()).contains("paused");
         assertThat(restore.err()).contains("Their notes");
+        assertThat(target.count("outbox_control where restored")).isOne();
         for (String table : target.tables()) {
             if (!table.matches("flyway_.*|email_outbox|outbox_control|outbox_dispatcher|member_token|studio_event")) {
                 assertThat(target.rows(table)).as(table).isEqualTo(source.rows(table));
@@ -78,6 +79,9 @@ class BackupTest {
                 "select conname || pg_get_constraintdef(oid) from pg_constraint where contype = 'f'")) {
             assertThat(target.column(query)).containsExactlyInAnyOrderElementsOf(source.column(query));
         }
+
+        Cli.recordRestore(target.url());
+
         assertThat(target.count("member_token where purpose = 'SESSION'")).isZero();
         assertThat(target.count("studio_event")).as("the restore adds one").isEqualTo(source.count("studio_event") + 1);
         String links = "select digest from member_token where purpose in ('RESET', 'CONFIRM')";
@@ -90,14 +94,14 @@ class BackupTest {
                 .isZero();
         assertThat(target.count("outbox_control where paused_since is not null"))
                 .isOne();
-        assertThat(target.count("email_outbox where uncertain and state = 'PENDING' and next_attempt_at <= now()"))
+        assertThat(target.count("email_outbox where uncertain and dead and set_aside_at is not null"))
                 .isEqualTo(10);
-        assertThat(target.count("email_outbox where uncertain and (dead or kind = 'booking-reminder')"))
+        assertThat(target.count("email_outbox where uncertain and (set_aside_at is null or kind = 'booking-reminder')"))
                 .isZero();
     }
 
     @Test
-    void a_backup_of_an_older_schema_is_upgraded_and_its_emails_are_sent_after_resume() {
+    void a_backup_of_an_older_schema_is_upgraded_and_its_emails_can_be_resent() {
         String old = directory.resolve("old.gz").toString();
         Cli.on(ReleasedDatabase.FORMAT_2.load().url(), "backup", old).succeeded();
         Sql target = Sql.emptyDatabase();
@@ -107,22 +111,25 @@ class BackupTest {
         try (TestService service = new TestService(target.url(), 4)) {
             service.signIn("ann@example.test", "correct-horse-9!");
             assertThat(service.emails()).isEmpty();
+            for (String id : target.column("select id from email_outbox where set_aside_at is not null order by seq")) {
+                Cli.on(target.url(), "outbox", "requeue", id).succeeded();
+            }
             Cli.on(target.url(), "outbox", "resume").succeeded();
             Eventually.until(() -> service.emails().size() == 10);
         }
     }
 
     @Test
-    void the_listing_that_a_restore_recommends_shows_exactly_the_emails_that_may_have_been_sent() {
+    void the_listing_of_uncertain_emails_shows_exactly_the_emails_that_may_have_been_sent() {
         Sql target = Sql.emptyDatabase();
-        String advice = Cli.on(target.url(), "restore", backup.toString()).succeeded();
+        Cli.on(target.url(), "restore", backup.toString()).succeeded();
+        Cli.recordRestore(target.url());
         target.execute("""
                 insert into email_outbox (id, kind, version, reference, recipient, locale, payload, due_at, next_attempt_at)
                 select gen_random_uuid(), 'booking-reminder', 1, gen_random_uuid(), 'ann@example.test', 'en', '{}', later, later
                 from generate_series(1, 600), cast(now() + '7 days' as timestamptz) later
                 """);
-        String command = advice.replaceFirst("(?s).*bookpost (outbox list[^\n]*).*", "$1");
-        assertThat(Cli.on(target.url(), command.split(" ", -1))
+        assertThat(Cli.on(target.url(), "outbox", "list", "--uncertain", "--limit", "10")
                         .succeeded()
                         .lines()
                         .map(line -> line.substring(0, 36)))
@@ -137,7 +144,7 @@ class BackupTest {
     void a_restore_advises_repeating_later_changes_before_resuming() {
         assertThat(Cli.on(Sql.emptyDatabase().url(), "restore", backup.toString())
                         .succeeded())
-                .containsSubsequence("made after the backup", "docs/booking/restore.md", "outbox resume");
+                .containsSubsequence("made after the backup", "docs/operating/restore.md", "outbox resume");
     }
 
     @Test

@@ -100,7 +100,7 @@ class RestoredStudioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"COMMAND, true, PENDING", "STATEMENT, true, DEAD", "DUMP, false, DEAD"})
+    @CsvSource({"COMMAND, true, DEAD", "STATEMENT, true, DEAD", "DUMP, false, DEAD"})
     void both_get_their_time_again_and_no_old_email_is_sent(Way way, boolean isPaused, MailState stateOfOldEmails) {
         Sql database = restore(way);
         List<String> oldEmails = database.column("select id from email_outbox");
@@ -125,14 +125,8 @@ class RestoredStudioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "COMMAND, false, still queued",
-        "COMMAND, true, still queued",
-        "STATEMENT, false, set aside",
-        "STATEMENT, true, set aside"
-    })
-    void the_alert_and_overview_count_the_same_emails_and_warn_until_sending_resumes(
-            Way way, boolean wasPaused, String where) {
+    @CsvSource({"COMMAND, false", "COMMAND, true", "STATEMENT, false", "STATEMENT, true"})
+    void the_alert_and_overview_count_the_same_emails_and_warn_until_sending_resumes(Way way, boolean wasPaused) {
         Sql database = studioAtBackup();
         long emails = database.count("email_outbox");
         if (wasPaused) {
@@ -153,12 +147,10 @@ class RestoredStudioTest {
                     .singleElement()
                     .asString()
                     .containsOnlyOnce("may have been sent")
-                    .contains(where + ": " + emails + ".");
+                    .contains("set aside: " + emails + ".");
             assertThat(operator.open("/console"))
-                    .contains(
-                            "paused after a restore",
-                            way == Way.COMMAND ? "still queued: " + emails + "." : "state=DEAD\">" + emails + "</a>")
-                    .doesNotContain("Resume when you are ready");
+                    .contains("paused after a restore", "state=DEAD\">" + emails + "</a>")
+                    .doesNotContain("Resume when you are ready", "are still queued");
 
             // This is how 0.11 resumes and pauses.
             database.execute(
@@ -197,18 +189,6 @@ class RestoredStudioTest {
         }
 
         assertThat(database.count("outbox_control where restored_at is null")).isOne();
-    }
-
-    @Test
-    void with_an_empty_queue_the_command_asks_for_no_review() {
-        Sql source = Sql.emptyDatabase();
-        String file = directory.resolve("backup").toString();
-        Cli.on(source.url(), "migrate").succeeded();
-        Cli.on(source.url(), "backup", file).succeeded();
-
-        assertThat(Cli.on(Sql.emptyDatabase().url(), "restore", file).succeeded())
-                .contains("4. Resume sending")
-                .doesNotContain("Review");
     }
 
     @Test

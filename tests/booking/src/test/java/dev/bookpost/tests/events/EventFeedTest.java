@@ -9,6 +9,7 @@ import dev.bookpost.application.studio.apitoken.ApiTokens;
 import dev.bookpost.application.studio.events.EventFeed;
 import dev.bookpost.application.studio.events.WebhookDelivery;
 import dev.bookpost.application.studio.events.WebhookMonitor;
+import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.db.backup.Backup;
 import dev.bookpost.db.backup.Restore;
 import dev.bookpost.domain.Page;
@@ -143,6 +144,7 @@ class EventFeedTest extends EventsFixture {
 
         try (HikariDataSource pool = TestDatabase.pool(TestDatabase.createEmpty("events_restored"))) {
             Restore.into(pool, directory.resolve("backup"));
+            Cli.recordRestore(pool.getJdbcUrl());
             EventFeed feed = new EventFeed(new Database(pool, null).transactions(() -> {}), CLOCK);
             Member owner = STUDIO.operator.member();
             List<String> alerts = new ArrayList<>();

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class Format12UpgradeTest extends Format12Contract {
 
+    private static final String QUEUE = "select id from email_outbox where not dead order by seq";
+
     private static JsonNode expected(String field) throws IOException {
         return ReleasedDatabase.FORMAT_12.unshiftedExpectations().required(field);
     }
@@ -60,11 +62,13 @@ class Format12UpgradeTest extends Format12Contract {
 
     @Test
     void sending_is_still_paused_because_of_the_restore() throws IOException {
+        List<String> queued = database.column(QUEUE);
         host = start();
 
         assertThat(host.page("")).contains("Sending is paused after a restore");
         host.close();
         assertThat(host.sent()).isEmpty();
+        assertThat(database.column(QUEUE)).isNotEmpty().isEqualTo(queued);
     }
 
     /** They include a course booked as a series, held seats, two waitlists, a pass whose class was changed, and a called-off booking. */

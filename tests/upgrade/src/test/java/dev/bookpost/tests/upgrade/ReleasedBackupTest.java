@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class ReleasedBackupTest {
 
+    private static final String SET_ASIDE_NOW =
+            "select email_outbox.id from email_outbox, outbox_control where set_aside_at = restored_at and expires_at is null";
+
     @TempDir
     Path folder;
 
@@ -65,6 +68,13 @@ class ReleasedBackupTest {
         for (String query : queries) {
             assertThat(restored.column(query)).as(query).containsExactlyInAnyOrderElementsOf(upgraded.column(query));
         }
+        if (release == ReleasedDatabase.FORMAT_11) {
+            assertThat(restored.column("select id from email_outbox where dead and set_aside_at is not null"))
+                    .hasSize(4)
+                    .hasSameElementsAs(
+                            ReleasedLosses.idsOf(release.expectations().findParents("setAside")));
+        }
+        Cli.recordRestore(restored.url());
         assertThat(restored.count("booking where hold_until < least(now(), starts_at)"))
                 .as("open requests have their time again")
                 .isZero();
@@ -78,12 +88,6 @@ class ReleasedBackupTest {
         if (release == ReleasedDatabase.FORMAT_10) {
             assertAdditionsOfFormat10(restored);
         }
-        if (release == ReleasedDatabase.FORMAT_11) {
-            assertThat(restored.column("select id from email_outbox where dead and set_aside_at is not null"))
-                    .hasSize(4)
-                    .hasSameElementsAs(
-                            ReleasedLosses.idsOf(release.expectations().findParents("setAside")));
-        }
         if (release == ReleasedDatabase.FORMAT_12) {
             assertAdditionsOfFormat12(restored);
         }
@@ -95,6 +99,9 @@ class ReleasedBackupTest {
         String key = release.expectations().path("secretKey").asText();
         // The dates in the file are fixed. This email has no expiry, so it is sent in any year.
         try (TestService service = new TestService(restored.url(), 4, settings -> settings.secretKey = key)) {
+            for (String id : restored.column(SET_ASIDE_NOW + " and recipient = '" + recipient + "'")) {
+                service.operator().post("/api/outbox/" + id + "/requeue", "").expect(200);
+            }
             service.operator().post("/api/outbox/resume", "").expect(200);
             Eventually.until(() -> service.recipients().contains(recipient));
             assertThat(service.invite("new@example.test")).isEqualTo(201);

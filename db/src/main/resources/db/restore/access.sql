@@ -1,4 +1,4 @@
--- Runs at the end of a restore, on the latest schema.
+-- Runs when a marked restore is recorded. It ends the access that may have been ended since the backup.
 
 delete from member_token where purpose = 'SESSION';
 delete from api_token;
@@ -13,6 +13,3 @@ where purpose in ('RESET', 'CONFIRM')
   and not exists ( -- A booking email is enqueued in the transaction that creates its link.
       select from email_outbox email
       where email.recipient = token.about and email.enqueued_at = token.created_at);
-
-update event_webhook
-set lease = null, leased_until = null, failures = 0, next_attempt_at = null, failure_alert_at = null, gap_alert_at = 'epoch';
