@@ -128,6 +128,7 @@ public class DatabaseSettings {
 
     private void migrate(SchemaPart... partsOfEmbeddedOutbox) {
         if (outboxSchema == null) {
+            FirstInstallation.refuseBesideLibrary(migrationSource());
             Migrations.migrate(migrationSource());
         } else {
             for (SchemaPart part : partsOfEmbeddedOutbox) {

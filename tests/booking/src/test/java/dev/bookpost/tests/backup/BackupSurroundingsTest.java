@@ -27,7 +27,9 @@ class BackupSurroundingsTest {
         Cli.on(database.url(), "migrate", "--outbox-schema", "shop_mail").succeeded();
         assertThat(Cli.on(database.url(), "backup", file).failed(1)).contains("shop_mail", "pg_dump");
 
+        database = Sql.emptyDatabase(); // the service refuses to come second
         Cli.on(database.url(), "migrate").succeeded();
+        Cli.on(database.url(), "migrate", "--outbox-schema", "shop_mail").succeeded();
         Cli backup = Cli.on(database.url(), "backup", file);
         backup.succeeded();
         assertThat(backup.err()).contains("shop_mail", "pg_dump").doesNotContain("public");
