@@ -129,7 +129,7 @@ public final class Bookpost implements AutoCloseable {
         if (settings.console.hasPassword()) {
             routes.add(settings.console.routes(
                     new JooqOutboxStore(pool, database.schema()), previews, settings.relayCheck(), outbox::wakeUp, alerts,
-                    outbox.process(providers::primaryProvider)));
+                    outbox.process(providers::primaryProvider), wiring.captureMode()));
         }
         answer(settings, bookings, monitoring, inbox, routes, alerts, outbox.process(providers::primaryProvider));
         outbox.start(adapters);

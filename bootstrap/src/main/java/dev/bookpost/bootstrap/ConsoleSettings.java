@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.application.outbox.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.console.OwnProcess;
 import dev.bookpost.application.outbox.operations.Operations;
+import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.capture.MailPreview;
 import dev.bookpost.domain.outbox.providers.RelayCheck;
 import dev.bookpost.domain.outbox.store.OperatorTransactions;
@@ -87,10 +88,12 @@ final class ConsoleSettings {
             RelayCheck testEmails,
             Runnable afterChange,
             Optional<AlertChannelCheck> alerts,
-            OwnProcess process) {
+            OwnProcess process,
+            CaptureMode captureMode) {
         StandaloneConsole.Options options = new StandaloneConsole.Options(
                 ConsoleRoutes.PATH,
                 gate(),
+                captureMode,
                 readOnly,
                 showContents,
                 requireNonNullElse(timeZone, ZoneId.systemDefault()),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.http.outbox.console.Console;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Sql;
+import dev.bookpost.tests.network.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -85,6 +86,25 @@ class ConsolePasswordTest {
                         "select string_agg(tablename, ' ') from pg_tables where schemaname in ('bookpost', 'public')"))
                 .contains("email_outbox")
                 .doesNotContain("member", "booking");
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({"capture://default, 200", "smtp://127.0.0.1:%d, 403"})
+    void the_sample_password_works_only_while_all_emails_are_captured(String mailUrl, int status) throws IOException {
+        Settings settings = parse(
+                "--db-url=%s %s --console-password=only-for-development --http-port=0 --roles=http --mail-url=%s --mail-from=a@shop.example"
+                        .formatted(Sql.emptyDatabase().url(), SCHEMA, mailUrl.formatted(Ports.next())));
+        assertThat(settings.check()).isTrue();
+        String login = "Basic " + Base64.getEncoder().encodeToString("operator:only-for-development".getBytes(UTF_8));
+
+        try (Bookpost service = new Bookpost(settings, null);
+                HttpClient http = HttpClient.newHttpClient()) {
+            assertThat(new Visitor(http, service.httpPort(), login)
+                            .send("GET", "/console/", "")
+                            .statusCode())
+                    .isEqualTo(status);
+        }
     }
 
     private record Visitor(HttpClient http, int port, String authorization) {

@@ -3,7 +3,6 @@ package dev.bookpost.outbox;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.outbox.operations.Operator;
-import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.http.outbox.console.standalone.ConsoleRequest;
 import dev.bookpost.http.outbox.console.standalone.PasswordGate;
@@ -24,7 +23,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The operators' web pages for an outbox, as a method from a request to a response that any HTTP server can call. It checks
@@ -118,7 +116,6 @@ public final class OutboxConsole {
     /** Configures a console. It needs either {@link #password} or {@link #behindOwnLogin}. */
     public static final class Builder {
 
-        private static final String SAMPLE_PASSWORD = "only-for-development";
         private static final Pattern PATH = Pattern.compile("(/[\\w~-][\\w.~-]*)+");
 
         private final JdbcMailOutbox outbox;
@@ -148,18 +145,14 @@ public final class OutboxConsole {
         }
 
         /**
-         * Asks for this user and password with HTTP Basic, so serve the console over HTTPS.
+         * Asks for this user and password with HTTP Basic, so serve the console over HTTPS. The manual's sample password works only
+         * while all emails are captured.
          *
          * @throws IllegalArgumentException if the password has fewer than 16 characters, or the user is blank or
          *     contains a colon
          */
         public Builder password(String user, String password) {
             gate = new PasswordGate(user, password);
-            if (password.strip().equals(SAMPLE_PASSWORD) && outbox.captureMode() != CaptureMode.ALL) {
-                LoggerFactory.getLogger(OutboxConsole.class)
-                        .warn(
-                                "The console has the manual's sample password, but this outbox sends real emails. Choose a secret password");
-            }
             return this;
         }
 
@@ -210,6 +203,7 @@ public final class OutboxConsole {
             StandaloneConsole.Options options = new StandaloneConsole.Options(
                     path,
                     gate,
+                    outbox.captureMode(),
                     isReadOnly,
                     showsContents,
                     zone,

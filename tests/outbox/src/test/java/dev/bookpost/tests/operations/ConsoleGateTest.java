@@ -8,17 +8,19 @@ import com.sun.net.httpserver.HttpServer;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.http.outbox.console.Console;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.JdkConsoleHandler;
+import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.TestOutboxes;
-import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.smtp.MockProvider;
 import dev.bookpost.tests.store.StoreFixture;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -120,18 +122,29 @@ class ConsoleGateTest extends StoreFixture {
     }
 
     @Test
-    void the_sample_password_is_warned_about_unless_all_emails_are_captured() {
-        try (LogRecorder log = new LogRecorder(OutboxConsole.class.getName())) {
-            OutboxConsole.builder(outbox)
-                    .password("operator", "only-for-development")
-                    .build();
-            assertThat(log.messages()).isEmpty();
+    void the_sample_password_works_only_while_all_emails_are_captured() {
+        assertThat(withSamplePassword(outbox).status()).isEqualTo(200);
 
-            OutboxConsole.builder(builder().build())
-                    .password("operator", "only-for-development")
-                    .build();
-            assertThat(log.messages()).singleElement().asString().contains("sample password");
+        for (MailOutboxBuilder sender : List.of(builder(), builder().allowedRecipients("*@shop.example"))) {
+            try (JdbcMailOutbox sending = sender.build()) {
+                OutboxConsole.Response response = withSamplePassword(sending);
+                assertThat(response.status()).isEqualTo(403);
+                assertThat(response.body()).asString(UTF_8).contains("sample password");
+            }
         }
+    }
+
+    private static OutboxConsole.Response withSamplePassword(JdbcMailOutbox outbox) {
+        String login = "Basic " + Base64.getEncoder().encodeToString("operator:only-for-development".getBytes(UTF_8));
+        return OutboxConsole.builder(outbox)
+                .password("operator", "only-for-development")
+                .build()
+                .handle(OutboxConsole.Request.of(
+                        "GET",
+                        "/outbox/",
+                        null,
+                        name -> name.equals("Authorization") ? login : null,
+                        InputStream.nullInputStream()));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.bookpost.http.outbox.console.standalone;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.bookpost.domain.outbox.CaptureMode;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Base64;
@@ -20,6 +21,7 @@ public final class PasswordGate {
     /** Guessing is only slowed down, so the password itself has to withstand it. */
     public static final int MIN_LENGTH = 16;
 
+    private static final String SAMPLE_PASSWORD = "only-for-development";
     private static final int MAX_WAITING = 4;
     private static final String SCHEME = "Basic ";
 
@@ -30,6 +32,7 @@ public final class PasswordGate {
 
     private final String user;
     private final byte[] expected;
+    private final boolean hasSamplePassword;
     private final Delay delay;
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
@@ -48,7 +51,13 @@ public final class PasswordGate {
         }
         this.user = user;
         this.delay = delay;
+        hasSamplePassword = password.strip().equals(SAMPLE_PASSWORD);
         expected = (user + ":" + password).getBytes(UTF_8);
+    }
+
+    /** Whether nobody may pass. Everyone knows the manual's sample password, so it protects only an outbox that sends nothing. */
+    boolean isLocked(CaptureMode captureMode) {
+        return hasSamplePassword && captureMode != CaptureMode.ALL;
     }
 
     /**

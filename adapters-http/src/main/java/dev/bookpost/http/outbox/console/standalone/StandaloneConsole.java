@@ -7,6 +7,7 @@ import dev.bookpost.application.outbox.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.console.OwnProcess;
 import dev.bookpost.application.outbox.operations.Operations;
 import dev.bookpost.application.outbox.operations.Operator;
+import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.capture.MailPreview;
 import dev.bookpost.domain.outbox.providers.ProviderCheck;
@@ -67,10 +68,12 @@ public final class StandaloneConsole {
      *
      * @param path from the root of the application, without a trailing slash
      * @param gate null if the host signs operators in
+     * @param captureMode that of the process that serves the console
      */
     public record Options(
             String path,
             @Nullable PasswordGate gate,
+            CaptureMode captureMode,
             boolean isReadOnly,
             boolean showsContents,
             ZoneId zone,
@@ -118,6 +121,12 @@ public final class StandaloneConsole {
 
     private ConsoleResponse passGate(ConsoleRequest request) {
         PasswordGate gate = options.gate();
+        if (gate != null && gate.isLocked(options.captureMode())) {
+            return refuse(
+                    403,
+                    "The console is locked, because the manual's sample password works only while all emails are captured."
+                            + " Set a secret password.");
+        }
         String user = gate == null
                 ? request.user()
                 : gate.admit(request.header().apply("Authorization")).orElse(null);
