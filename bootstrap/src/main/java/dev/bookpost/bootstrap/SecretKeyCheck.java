@@ -74,13 +74,11 @@ final class SecretKeyCheck {
     }
 
     private static boolean hasEncryptedEmails(DatabaseSettings settings) throws IOException {
-        String schema = settings.outboxSchema == null ? "" : MaintenanceTransaction.quote(settings.outboxSchema) + ".";
-        String table = schema + "email_outbox";
         try (HikariDataSource pool = settings.pool();
                 MaintenanceTransaction snapshot = MaintenanceTransaction.snapshot(pool)) {
             // Plain SQL, because the schema has not been migrated yet.
-            return snapshot.exists("select where to_regclass(?) is not null", table)
-                    && snapshot.exists("select from " + table + " where payload::text like ?", ENCRYPTED_PAYLOAD);
+            return snapshot.hasTable("email_outbox")
+                    && snapshot.exists("select from email_outbox where payload::text like ?", ENCRYPTED_PAYLOAD);
         } catch (SQLException e) {
             throw new IOException("Could not check the database for encrypted emails: " + e.getMessage(), e);
         }

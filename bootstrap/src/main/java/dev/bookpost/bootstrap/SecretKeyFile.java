@@ -9,7 +9,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.jspecify.annotations.NullMarked;
 
-/** The secret key that embedded mode keeps in its data directory. */
+/** The secret key that the service keeps in its data directory, unless one is set. */
 @NullMarked
 final class SecretKeyFile {
 

@@ -54,8 +54,10 @@ final class Service {
     }
 
     private void loadSecretKey(boolean externalDatabase) throws IOException {
-        if (settings.secretKey == null && (settings.embedded || Boolean.getBoolean("bookpost.packaged"))) {
-            if (externalDatabase && !Files.exists(SecretKeyFile.in(settings.dataDir))) {
+        boolean hasFile = Files.exists(SecretKeyFile.in(settings.dataDir));
+        // An application's outbox has none of the studio's links, and the application would not have a key that is made here.
+        if (settings.secretKey == null && (hasFile || settings.outboxSchema == null)) {
+            if (externalDatabase && !hasFile) {
                 SecretKeyCheck.checkNewKeyIsSafe(settings);
             }
             settings.secretKey = SecretKeyFile.readOrCreate(settings.dataDir);
@@ -130,10 +132,6 @@ final class Service {
     }
 
     private int run() throws InterruptedException {
-        if (settings.secretKey == null && settings.outboxSchema == null) {
-            System.err.println("bookpost: BOOKPOST_SECRET_KEY is not set, so anyone who can read the database can use"
-                    + " the password reset links in queued emails. Generate a key with: openssl rand -hex 32");
-        }
         if (settings.lacksMailServer && settings.embedded) {
             System.err.println("bookpost: " + Settings.NO_MAIL_SERVER);
         }

@@ -27,6 +27,7 @@ final class ChaosServices implements AutoCloseable {
                     Map.entry("BOOKPOST_SMTP_SECURITY", "none"), Map.entry("BOOKPOST_KAFKA_BOOTSTRAP", kafka),
                     Map.entry("BOOKPOST_MAIL_FROM", "studio@hangang.example"),
                     Map.entry("BOOKPOST_REQUIRE_CONFIRMED_EMAIL", "false"),
+                    Map.entry("BOOKPOST_SECRET_KEY", "a key for tests, long enough to be accepted"),
                     Map.entry("BOOKPOST_THROTTLE_FACTOR", "1000"),
                     // Short, or each lost mail would take a minute.
                     Map.entry("BOOKPOST_OUTBOX_SEND_DEADLINE", "PT2S"), Map.entry("BOOKPOST_OUTBOX_LEASE", "PT13S"),

@@ -158,6 +158,7 @@ class EventsAcrossProcessesTest {
                         "--http-port=" + port,
                         "--public-url=" + client.url(),
                         "--db-url=" + studio.pool.getJdbcUrl(),
+                        "--secret-key=a key for tests, long enough to be accepted",
                         "--smtp-host=localhost",
                         "--smtp-port=" + inbox.port(),
                         "--smtp-security=none",

@@ -40,6 +40,7 @@ class UploadHeapTest {
         port = Ports.next();
         ProcessBuilder command = Cli.process("154m", "serve", "--db-url", TestDatabase.create("upload_heap_" + port));
         command.command().add(1, "-XX:+ExitOnOutOfMemoryError");
+        command.environment().put("BOOKPOST_SECRET_KEY", "a key for tests, long enough to be accepted");
         command.environment()
                 .putAll(Map.of(
                         "BOOKPOST_HTTP_PORT",

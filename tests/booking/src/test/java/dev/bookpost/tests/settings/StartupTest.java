@@ -49,7 +49,7 @@ class StartupTest {
         Cli.run("backup", data, file).succeeded();
         String restored = "--data-dir=" + directory.resolve("restored");
         Cli.run("restore", "--embedded", restored, file).succeeded();
-        assertThat(Cli.run("outbox", "stats", restored).succeeded()).contains("paused");
+        assertThat(Cli.run("outbox", "stats", restored).succeeded()).contains("waiting");
     }
 
     @Test
@@ -65,7 +65,7 @@ class StartupTest {
                 .start();
         try {
             String output = startupOutput(service);
-            assertThat(output).containsPattern("tzdb \\d{4}[a-z]").doesNotContain("BOOKPOST_SECRET_KEY is not set");
+            assertThat(output).containsPattern("tzdb \\d{4}[a-z]").contains("The secret key is in");
             assertThat(output).contains("BOOKPOST_SMTP_HOST is not set");
             new Client(output.substring(output.lastIndexOf("http://")).strip(), null)
                     .get("/health/ready")
@@ -76,15 +76,21 @@ class StartupTest {
     }
 
     @Test
-    void starting_without_a_secret_key_warns() {
-        String unknownDatabase = Sql.emptyDatabase().url().replace("?", "_missing?"); // Makes the command return.
-        Cli serve = Cli.on(
-                unknownDatabase,
-                "serve",
-                "--smtp-host=localhost",
-                "--mail-from=studio@mail.example",
-                "--public-url=http://localhost");
-        assertThat(serve.failed(1)).contains("BOOKPOST_SECRET_KEY is not set", "Could not connect");
+    void a_key_is_generated_if_none_is_set() throws IOException {
+        failedStart(Sql.emptyDatabase(), "--data-dir=" + directory, "--mail-from=studio@mail.example");
+
+        assertThat(directory.resolve("secret-key")).content().hasSize(65);
+    }
+
+    @Test
+    void no_key_is_made_up_for_an_applications_outbox() throws IOException {
+        assertThat(failedStart(
+                        Sql.emptyDatabase(),
+                        "--outbox-schema=bookpost",
+                        "--data-dir=" + directory,
+                        "--mail-from=shop@mail.example"))
+                .contains("Could not connect");
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
@@ -134,15 +140,10 @@ class StartupTest {
     }
 
     @Test
-    void a_package_with_an_external_database_generates_no_key_under_the_working_directory() throws IOException {
+    void with_an_external_database_no_key_is_generated_under_the_working_directory() throws IOException {
         Path relative = Path.of("").toAbsolutePath().relativize(directory);
-        System.setProperty("bookpost.packaged", "true");
-        try {
-            assertThat(failedStart(Sql.emptyDatabase(), "--data-dir=" + relative, "--mail-from=studio@mail.example"))
-                    .contains("BOOKPOST_SECRET_KEY", "absolute");
-        } finally {
-            System.clearProperty("bookpost.packaged");
-        }
+        assertThat(failedStart(Sql.emptyDatabase(), "--data-dir=" + relative, "--mail-from=studio@mail.example"))
+                .contains("BOOKPOST_SECRET_KEY", "absolute");
         assertThat(directory).isEmptyDirectory();
     }
 
