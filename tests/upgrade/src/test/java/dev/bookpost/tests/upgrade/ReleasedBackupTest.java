@@ -91,6 +91,10 @@ class ReleasedBackupTest {
         if (release == ReleasedDatabase.FORMAT_12) {
             assertAdditionsOfFormat12(restored);
         }
+        assertServiceSends(release, restored);
+    }
+
+    private static void assertServiceSends(ReleasedDatabase release, Sql restored) throws IOException {
         String recipient = switch (release) {
             case FORMAT_11 -> "kim@example.test";
             case FORMAT_12 -> "ned@example.test";
