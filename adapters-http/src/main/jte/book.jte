@@ -1,6 +1,5 @@
 @import dev.bookpost.domain.studio.booking.Resource.Approval
 @import dev.bookpost.http.studio.pages.LinkPreview
-@import dev.bookpost.http.studio.pages.ResourceDays
 @import dev.bookpost.http.studio.pages.booking.ChoicePages.Choice
 @import dev.bookpost.http.studio.pages.booking.ConsentFields
 @import dev.bookpost.http.studio.pages.booking.CourseView
@@ -17,6 +16,7 @@
 !{var lateMove = choice.isLateMove();}
 !{var moving = choice.moving();}
 !{var gone = resource.archived() || slot.start().isBefore(page.now()) || !resource.ownRules().isWithinDays(slot.start());}
+!{var when = times.moment(slot.start(), page.now());}
 !{var held = choice.held();}
 !{var course = choice.course();}
 !{var title = page.text(lacksPass && page.member().isPresent() ? "book.pass.title" : choice.offersWaitlist() ? "waitlist.full" : moving == null ? "book.title" : choice.isHeldSeat() ? "move.held" : "move.title");}
@@ -56,7 +56,7 @@
       @if(gone)
         <p class="panel wait">${page.text("resource.gone")}</p>
       @elseif(!lacksPass || page.member().isEmpty())
-        !{var offer = course.flatMap(CourseView::offerFromHere).orElse(null);}
+        !{var offer = course.map(CourseView::offer).filter(dates -> dates.dates().size() > 1).orElse(null);}
         !{var booksCourse = offer != null && offer.hasButton();}
         <form class="stack loose who" method="post">
           <input type="hidden" name="start" value="${slot.start().toString()}">
@@ -79,12 +79,8 @@
           @if(offer != null)
             <div class="stack">
               <h2>${page.text("course.dates")}</h2>
-              @template.coursedates(offer = offer)
-              @if(booksCourse)
-                <div class="stack tight">@template.coursebutton(offer = offer)</div>
-              @elseif(offer.hasOtherDates() && !choice.offersWaitlist())
-                <p>${page.text(offer.needsConfirmation() ? "course.unconfirmed" : "course.later")}</p>
-              @endif
+              @template.coursedates(offer = offer, dates = offer.dates())
+              <div class="stack tight">@template.coursebutton(offer = offer)</div>
             </div>
           @endif
           @if(pass.isPresent())<p>${page.text(booksCourse ? "course.visit" : "book.pass.use")} ${page.text("book.pass.balance", pass.get().remaining(), pass.get().visits())}</p>@endif
@@ -94,13 +90,13 @@
               <p class="soft small">${page.text("waitlist.text")}</p>
             </div>
           @else
-          <div class="stack"><button class="${booksCourse ? "full" : "go full"}" name="again" value="${held.isPresent() ? "1" : ""}">${moving != null ? page.text("move.button") : held.isPresent() ? page.text("book.again") : page.text("book." + resource.approval(), times.moment(slot.start(), page.now()))}</button>
+          <div class="stack"><button class="${booksCourse ? "full" : "go full"}" name="again" value="${held.isPresent() ? "1" : ""}">${moving != null ? page.text("move.button") : held.isPresent() ? page.text("book.again") : page.text("book." + resource.approval(), booksCourse ? page.text("course.only", when) : when)}</button>
           @if(moving == null || moving.isOwn() && !lateMove)
             <p class="soft small">${cancelUntil.isAfter(page.now()) ? page.text("book.free", times.moment(cancelUntil, page.now())) : page.text("cancel.late")} ${page.text("book.mail")}</p>
           @endif
           </div>
           @endif
-          @if(moving == null && page.member().isPresent() && new ResourceDays(page, resource).weeksFrom(slot, 2) > 1)<p><a href="${choice.weeklyLink()}">${page.text("series")}</a></p>@endif
+          @if(choice.offersWeekly())<p><a href="${choice.weeklyLink()}">${page.text("series")}</a></p>@endif
         </form>
       @endif
     </div>

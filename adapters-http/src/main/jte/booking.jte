@@ -3,6 +3,7 @@
 @import dev.bookpost.http.studio.pages.Look
 @import dev.bookpost.http.studio.pages.Reach
 @import dev.bookpost.http.studio.pages.booking.BookingPages.Booked
+@import dev.bookpost.http.studio.pages.booking.OwnCourseView
 @import java.net.URLEncoder
 @import java.nio.charset.StandardCharsets
 @param Booked booked
@@ -73,6 +74,8 @@
         <p class="panel wait">${page.text("booking.held", times.moment(deadline, page.now()))}<br><a href="${base}${Destination.move(booking, seat)}"><strong>${page.dayAndSpan(times, seat)}</strong></a></p>
       @endfor
       @if(own)@template.unconfirmed(page = page)@endif
+      !{var dates = OwnCourseView.of(booked).filter(OwnCourseView::hasOthers);}
+      @if(dates.isPresent())@template.owncourse(view = dates.get())@endif
       @if(own && course.isPresent())@template.courserest(course = course.get())@endif
       @if(!own)@template.calls(page = page, filter = Reach.of(booking), back = "/bookings/" + id)@endif
       @template.attendance(booked = booked, target = base + "/bookings/" + id)

@@ -30,8 +30,9 @@
         @template.field(id = "reason", label = page.text("group.cancel.reason"), value = booked.form().typed("reason"), autocomplete = "off", fault = booked.form().fault("reason"))
       @endif
       @if(forMember && late)<p>${page.text("cancel.asked")}</p>@endif
-      @if(booking.details().seriesId() != null && !booking.isRunning(page.now()))
-        <label class="check"><input type="checkbox" name="following" value="1" checked="${booked.form().has("following")}">${page.text("series.cancel")}</label>
+      !{var following = booked.followingText();}
+      @if(!following.isEmpty())
+        <label class="check"><input type="checkbox" name="following" value="1" checked="${booked.form().has("following")}">${following}</label>
       @endif
       <div class="line">
         @if(forMember)<button class="danger" name="memberAsked" value="${late ? "free" : "1"}">${page.text(late ? "cancel.button.excused" : "cancel.button.asked")}</button>@endif

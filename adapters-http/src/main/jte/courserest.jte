@@ -1,14 +1,14 @@
 @import dev.bookpost.http.studio.pages.booking.CourseView
 @param CourseView course
 !{var page = course.page();}
-!{var offer = course.offerOfOthers().orElse(null);}
-@if(offer != null || !course.otherTimes().isEmpty())
+!{var offer = course.offer();}
+@if(!offer.others().isEmpty() || !course.otherTimes().isEmpty())
   <section class="panel stack">
     <h2>${page.text("course.rest")}</h2>
-    @if(offer != null)
-      <p>${page.text(offer.needsConfirmation() ? "course.unconfirmed" : "course.rest.text")}</p>
-      @template.coursedates(offer = offer)
-      @if(offer.hasButton())
+    @if(!offer.others().isEmpty())
+      <p>${page.text("course.rest.text")}</p>
+      @template.coursedates(offer = offer, dates = offer.others())
+      @if(!offer.available().isEmpty())
         <form class="stack tight mid" method="post" action="${course.link(offer.available().getFirst())}">@template.coursebutton(offer = offer)</form>
       @endif
     @endif

@@ -52,6 +52,13 @@
       @template.input(form = form, id = "firstDay", label = page.text("setting.firstDay"), type = ResourceDays.inputType(form, "firstDay"))
       @template.input(form = form, id = "lastDay", label = page.text("setting.lastDay"), type = ResourceDays.inputType(form, "lastDay"))
     </div>
+    <div class="stack tight">
+      <label class="check">
+        <input type="checkbox" id="course" aria-describedby="course-hint" aria-invalid="${form.fault("course") == null ? null : "true"}" name="course" value="true" checked="${form.typed("course").equals("true")}">
+        ${page.text("setting.course")}
+      </label>
+      <p class="${form.fault("course") == null ? "hint" : "err"}" id="course-hint">${form.fault("course") == null ? page.text("setting.course.hint") : form.fault("course")}</p>
+    </div>
   </section>
 `, below = @`
   <div>

@@ -2,7 +2,7 @@
 @param Choice choice
 !{var page = choice.moving() == null ? choice.form().page() : choice.moving().page();}
 !{var resource = choice.resource();}
-!{var others = choice.form().refusal().alternatives();}
+!{var others = choice.alternatives();}
 !{var times = page.times(resource.rules().zone());}
 !{var title = choice.form().refusal().isSlotFull() ? page.text("taken", times.clock(choice.wish().slot().start())) : choice.form().problem();}
 @template.layout(page = page, title = title, content = @`

@@ -156,7 +156,7 @@ record JooqResourceRepository(DSLContext db) implements ResourceRepository {
                 rules.lengths().toArray(Integer[]::new), rules.everyMinutes(), rules.breakMinutes(),
                 rules.noticeHours(), rules.horizonDays(), resource.freeCancelHours(), resource.maxPerMember(),
                 resource.requirements().pass(), resource.requirements().teacher(), resource.requirements().room(),
-                rules.days().first(), rules.days().last());
+                rules.days().first(), rules.days().last(), rules.course());
         db.insertInto(RESOURCE).set(row).onConflict(RESOURCE.ID).doUpdate().set(row).execute();
     }
 
@@ -176,7 +176,7 @@ record JooqResourceRepository(DSLContext db) implements ResourceRepository {
         TimeRules rules = new TimeRules(
                 ZoneId.of(row.getTimeZone()), new OpeningHours(Json.read(row.getHours(), TEXTS)),
                 new DayRange(row.getFirstDay(), row.getLastDay()), Json.read(row.getClosures(), CLOSURES), List.of(row.getLengths()),
-                row.getEveryMinutes(), row.getBreakMinutes(), row.getNoticeHours(), row.getHorizonDays());
+                row.getEveryMinutes(), row.getBreakMinutes(), row.getNoticeHours(), row.getHorizonDays(), row.getCourse());
         return new Resource(
                 row.getId(), studio, text(row.getNames()), text(row.getSection()),
                 text(row.getDescriptions()), text(row.getLocations()), row.getCapacity(), row.getFreeCancelHours(),

@@ -14,6 +14,7 @@ import dev.bookpost.domain.studio.emails.CalendarEntry;
 import dev.bookpost.domain.studio.emails.MemberMails;
 import dev.bookpost.domain.studio.notice.DetailsNotice;
 import dev.bookpost.domain.studio.notice.Notice;
+import dev.bookpost.domain.studio.notice.SeriesNotice;
 import dev.bookpost.domain.studio.notice.SummaryNotice;
 import dev.bookpost.smtp.outbox.mime.ApplicationComposer;
 import dev.bookpost.smtp.outbox.mime.EmailComposer;
@@ -77,10 +78,14 @@ public record BookpostComposer(
             case BookingMails.RECEIVED, BookingMails.CONFIRMED, BookingMails.FAILED, BookingMails.CHANGED,
                     BookingMails.CANCELLED, BookingMails.REMINDER, BookingMails.TO_APPROVE ->
                 aboutBooking(mail, texts, JSON.readValue(mail.contents(), BookingMails.Contents.class));
-            case Notice.WAITLIST_OFFER, Notice.WAITLIST_ENDED, Notice.SERIES_BOOKED, Notice.SERIES_REQUESTED,
-                    Notice.SERIES_CANCELLED, Notice.TEACHER_CHANGED, Notice.STAFF_BOOKING,
+            case Notice.WAITLIST_OFFER, Notice.WAITLIST_ENDED, Notice.TEACHER_CHANGED, Notice.STAFF_BOOKING,
                     Notice.STAFF_LATE_CANCELLATION, Notice.STAFF_LATE_MOVE -> message(
                     mail, texts.notice(mail.kind(), JSON.readValue(mail.contents(), Notice.class), mail.locale()));
+            case Notice.SERIES_BOOKED, Notice.SERIES_REQUESTED, Notice.SERIES_CANCELLED -> {
+                SeriesNotice series = JSON.readValue(mail.contents(), SeriesNotice.class);
+                yield summary(
+                        mail, texts.series(mail.kind(), series, mail.locale()), requireNonNullElse(series.calendar(), List.of()));
+            }
             case SummaryNotice.SERIES_FAILED, SummaryNotice.CLASS_MOVED, SummaryNotice.CANCELLATION_EXCUSED -> {
                 SummaryNotice summary = JSON.readValue(mail.contents(), SummaryNotice.class);
                 yield summary(mail, texts.notice(mail.kind(), summary.notice(), mail.locale()), summary.calendar());
@@ -100,7 +105,8 @@ public record BookpostComposer(
         if (calendar.isEmpty()) {
             return message(mail, text);
         }
-        text.facts().put(text.texts().get("mail.calendar"), text.texts().get("class-moved.attached"));
+        text.facts().put(text.texts().get("mail.calendar"), text.texts().get(
+                mail.kind().equals(Notice.SERIES_BOOKED) ? "course-booked.attached" : "class-moved.attached"));
         String file = CalendarEntry.file(calendar.stream()
                 .map(entry -> new CalendarEntry(
                         entry.bookingId(), entry.revision(), entry.state(), entry.slot(), entry.title(),

@@ -7,6 +7,7 @@ import dev.bookpost.domain.studio.booking.BookingState.Status;
 import dev.bookpost.domain.studio.emails.BookingMails;
 import dev.bookpost.domain.studio.emails.MemberMails;
 import dev.bookpost.domain.studio.notice.Notice;
+import dev.bookpost.domain.studio.notice.SeriesNotice;
 import dev.bookpost.domain.studio.notice.SummaryNotice;
 import dev.bookpost.domain.studio.profile.MailWords;
 import dev.bookpost.domain.studio.text.Texts;
@@ -131,7 +132,15 @@ record MailTexts(String publicUrl) {
         };
     }
 
+    MailText series(String kind, SeriesNotice series, Locale locale) {
+        return notice(kind, series.notice(), locale, series.calendar() == null ? kind : kind.replace("series-", "course-"));
+    }
+
     MailText notice(String kind, Notice notice, Locale locale) {
+        return notice(kind, notice, locale, kind);
+    }
+
+    private MailText notice(String kind, Notice notice, Locale locale, String titleKey) {
         Texts texts = new Texts(locale);
         Look look = switch (kind) {
             case Notice.WAITLIST_OFFER, Notice.SERIES_REQUESTED -> Look.WAIT;
@@ -140,7 +149,7 @@ record MailTexts(String publicUrl) {
                     SummaryNotice.SERIES_FAILED, SummaryNotice.CANCELLATION_EXCUSED -> Look.GONE;
             default -> Look.DONE;
         };
-        return notice(kind, notice, texts, look, texts.get(kind + ".title"),
+        return notice(kind, notice, texts, look, texts.get(titleKey + ".title"),
                 texts.get(kind + ".text", notice.detail()), true);
     }
 

@@ -275,7 +275,7 @@ class BookpostComposerTest {
 
     private static Resource resource(String name) {
         TimeRules rules = new TimeRules(
-                STUDIO.zone(), new OpeningHours(Map.of()), DayRange.UNLIMITED, List.of(), List.of(), 0, 0, 0, 30);
+                STUDIO.zone(), new OpeningHours(Map.of()), DayRange.UNLIMITED, List.of(), List.of(), 0, 0, 0, 30, false);
         return new Resource(
                 BOOKING, STUDIO, text(name, name), text("", ""), text("", ""), text("Studio C, 3rd floor", "스튜디오 C, 3층"),
                 1, 12, Approval.MANUAL, Duration.ofDays(1), Duration.ofDays(1), false, 0, rules, Requirements.NONE);

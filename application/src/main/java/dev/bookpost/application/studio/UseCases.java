@@ -41,7 +41,7 @@ import dev.bookpost.application.studio.pass.Passes;
 import dev.bookpost.application.studio.report.MonthlyReports;
 import dev.bookpost.application.studio.resource.Branding;
 import dev.bookpost.application.studio.resource.Resources;
-import dev.bookpost.application.studio.series.CourseDates;
+import dev.bookpost.application.studio.series.Courses;
 import dev.bookpost.application.studio.series.WeeklySeries;
 import dev.bookpost.application.studio.timetable.ClosedBookings;
 import dev.bookpost.application.studio.timetable.TeacherTimes;
@@ -78,7 +78,7 @@ public final class UseCases {
     private final Waitlists waitlists;
     private final Newcomers newcomers;
     private final WeeklySeries series;
-    private final CourseDates courseDates;
+    private final Courses courses;
     private final AttendanceRegister attendance;
     private final RegisterCorrections corrections;
     private final Passes passes;
@@ -134,7 +134,7 @@ public final class UseCases {
         waitlists = new Waitlists(transactions, approvals, clock);
         newcomers = new Newcomers(transactions, waitlists, clock);
         series = new WeeklySeries(transactions, approvals, clock);
-        courseDates = new CourseDates(transactions, clock);
+        courses = new Courses(transactions, approvals, clock);
         attendance = new AttendanceRegister(transactions, lifecycle, clock);
         corrections = new RegisterCorrections(transactions, lifecycle);
         passes = new Passes(transactions);
@@ -243,8 +243,8 @@ public final class UseCases {
         return series;
     }
 
-    public CourseDates courseDates() {
-        return courseDates;
+    public Courses courses() {
+        return courses;
     }
 
     public AttendanceRegister attendance() {

@@ -3,9 +3,12 @@ package dev.bookpost.http.studio.pages;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.studio.booking.Booking;
+import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.changepolicy.CalledOff;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** How people see the state of a booking or mail: a colour and an icon, and words that the catalogue has. */
 public enum Look {
@@ -55,5 +58,13 @@ public enum Look {
 
     private static boolean fellSilent(TrackedMail mail) {
         return !mail.log().isEmpty() && mail.log().getLast().code() == 0;
+    }
+
+    /** Also tells whether the booking is called off. Takes whether it waits for its member's address. */
+    public static Look of(Booking booking, Resource resource, Instant now, BooleanSupplier unproved) {
+        return CalledOff.of(booking, resource, now)
+                .filter(calledOff -> booking.isAhead(now))
+                .map(calledOff -> calledOff.cause() == CalledOff.Cause.CLOSED ? CLOSED : DROPPED)
+                .orElseGet(() -> of(booking, now, unproved.getAsBoolean()));
     }
 }

@@ -313,7 +313,9 @@ paths:
         - { name: minutes, in: query, description: Defaults to the shortest length, schema: { type: integer } }
         - name: forBooking
           in: query
-          description: List the times to which this booking can move (its member, or staff). `minutes` then defaults to its length.
+          description: |
+            List the times to which this booking can move (its member, or staff). `minutes` then defaults to its length.
+            In a course, the dates that the member already has are left out.
           schema: { type: string, format: uuid }
       responses:
         '200': { $ref: '#/components/responses/Slots' }
@@ -776,7 +778,7 @@ paths:
       operationId: cancelFollowing
       x-filters: [from, to, until, weeks, status, limit]
       tags: [Running a studio]
-      summary: Cancel this date of a series and all later ones
+      summary: Cancel this date of a series or course and all later ones
       parameters:
         - { $ref: '#/components/parameters/Id' }
       requestBody:
@@ -1355,6 +1357,11 @@ components:
             The last such day, which must not be before `firstDay`. A time that starts outside these days gets
             `outside-hours`, a series ends here, and a class's bookings outside them are `calledOff`. After this day,
             only staff find the resource in the list.
+        course:
+          type: boolean
+          description: |
+            Whether members book this class as a whole; false by default. A course needs `firstDay` and `lastDay`, and has at most
+            12 open dates of each weekly time. Once its first date is within `horizonDays`, all its dates are.
         closures: { $ref: '#/components/schemas/Closures' }
         lengths: { type: array, items: { type: integer }, description: Allowed lengths in minutes; empty allows any length }
         everyMinutes: { type: integer, description: 'Interval between start times, counted from each opening time' }
@@ -1388,6 +1395,7 @@ components:
         hours: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/hours' }, { type: 'null' }] }
         firstDay: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/firstDay' }, { type: 'null' }] }
         lastDay: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/lastDay' }, { type: 'null' }] }
+        course: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/course' }, { type: 'null' }] }
         closures: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/closures' }, { type: 'null' }] }
         lengths: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/lengths' }, { type: 'null' }] }
         everyMinutes: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/everyMinutes' }, { type: 'null' }] }

@@ -2,6 +2,7 @@ package dev.bookpost.application.studio.availability;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.studio.bookingfacts.OwnCourse;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Occupancy.FreeSlot;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -43,18 +45,27 @@ public record SlotSearch(Transactions transactions, Clock clock) {
         return find(resource, query, resource.rules().shortestLength(), null);
     }
 
-    /** Returns the times to which a booking can move, which may overlap its present one. */
+    /** Returns the times to which a booking can move, which may overlap its present one. The member's dates of a course are left out. */
     public List<FreeSlot> toMove(Resource resource, Query query, Booking booking) {
         new Faults()
                 .unless(booking.resourceId().equals(resource.id()), "forBooking", "fault.booking.elsewhere")
                 .refuse();
-        return booking.isAhead(clock.instant())
-                ? find(
+        Instant now = clock.instant();
+        if (!booking.isAhead(now)) {
+            return List.of();
+        }
+        Set<Instant> own = resource.isCourse()
+                ? transactions.call(tx ->
+                        OwnCourse.read(tx, resource, booking.memberId(), now).startsBesidesSeatOf(tx, booking, now))
+                : Set.of();
+        return find(
                         resource,
                         query,
                         resource.rules().nearestLength(booking.slot().length()),
                         booking.id())
-                : List.of();
+                .stream()
+                .filter(free -> !own.contains(free.slot().start()))
+                .toList();
     }
 
     private List<FreeSlot> find(Resource resource, Query query, int defaultMinutes, @Nullable UUID moving) {

@@ -3,6 +3,7 @@ package dev.bookpost.application.studio.booking;
 import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.application.studio.bookingfacts.BookingView;
 import dev.bookpost.application.studio.changeemails.FailedDetails;
+import dev.bookpost.application.studio.course.CourseSeats;
 import dev.bookpost.application.studio.heldseats.HeldSeatReader;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
@@ -41,7 +42,7 @@ public record Approvals(
 
     private static final Duration HOLD_FOR_STRANGERS = Duration.ofMinutes(30);
 
-    BookingState stateOfNew(List<Booking> ahead, Resource resource, Slot slot, Member member, Member actor) {
+    public BookingState stateOfNew(List<Booking> ahead, Resource resource, Slot slot, Member member, Member actor) {
         Instant now = clock.instant();
         if (actor.role().runsDesk()) {
             return BookingState.confirmed(now);
@@ -112,12 +113,14 @@ public record Approvals(
             BookingLocks locks = lifecycle.lockMemberKeepingSeats(tx, member.id());
             Instant now = clock.instant();
             tx.bookings().lockAhead(member, now).stream()
-                    .filter(booking -> booking.state().status() == Status.PENDING && !booking.details().offered())
-                    .filter(booking -> booking.details().seriesId() == null) // a series never waits for an address
-                    .filter(booking -> !locks.facts().isVouchedFor(booking))
+                    .filter(locks.facts()::isHeldForAddress)
                     .forEach(booking -> {
                         Resource resource = locks.resource(booking.resourceId());
-                        lifecycle.changeStatus(locks, booking, RequestRules.stateFor(resource, booking.slot(), now));
+                        if (resource.isCourse() && !resource.archived() && locks.facts().holdsCourse(booking)) {
+                            new CourseSeats(locks, member, resource, now).complete(booking);
+                        } else {
+                            lifecycle.changeStatus(locks, booking, RequestRules.stateFor(resource, booking.slot(), now));
+                        }
                     });
         }
     }

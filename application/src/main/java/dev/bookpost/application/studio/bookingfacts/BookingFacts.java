@@ -14,7 +14,6 @@ import dev.bookpost.domain.studio.emails.CalendarEntry;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.notice.NotificationTopic;
 import dev.bookpost.domain.studio.pass.Pass;
-import dev.bookpost.domain.studio.profile.Studio;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Instant;
 import java.util.Collections;
@@ -112,6 +111,19 @@ public final class BookingFacts {
         return terms(booking.id()).has(Mark.ADDRESS_VOUCHED);
     }
 
+    /** Whether a booking of an unconfirmed member waits for her address. An offer, a series and a request from staff never do. */
+    public boolean isHeldForAddress(Booking booking) {
+        return booking.awaitsDecision()
+                && !booking.details().offered()
+                && booking.details().seriesId() == null
+                && !isVouchedFor(booking);
+    }
+
+    /** Whether confirming its member's address also books the rest of this booking's course. */
+    public boolean holdsCourse(Booking booking) {
+        return isHeldForAddress(booking) && terms(booking.id()).has(Mark.HOLDS_COURSE);
+    }
+
     public List<Member> subscribers(NotificationTopic topic) {
         return subscribers.computeIfAbsent(topic, tx.subscriptions()::subscribers);
     }
@@ -198,22 +210,27 @@ public final class BookingFacts {
         return tx.terms().marked(ids, Mark.EMAILED_SEPARATELY);
     }
 
-    /** Returns the current form of the calendar entries that earlier emails added. The summary of a series added none. */
+    /** Returns the current form of the calendar entries that earlier emails added. A series' summary added none, unless it is of a course. */
     public List<CalendarEntry> emailedEntries(List<Booking> bookings, Resource resource, Locale locale) {
         Set<UUID> separate = emailedSeparately(bookings);
-        Studio studio = resource.studio();
         return bookings.stream()
                 .filter(booking -> booking.state().status() == Status.CONFIRMED)
-                .filter(booking -> booking.details().seriesId() == null || separate.contains(booking.id()))
-                .map(booking -> new CalendarEntry(
-                        booking.id(),
-                        booking.revision(),
-                        booking.state(),
-                        booking.slot(),
-                        CalendarEntry.title(
-                                resource.name().in(locale), studio.name().in(locale)),
-                        Remarks.place(resource, locale),
-                        "/bookings/" + booking.id()))
+                .filter(booking ->
+                        booking.details().seriesId() == null || resource.isCourse() || separate.contains(booking.id()))
+                .map(booking -> calendarEntry(booking, resource, locale, ""))
                 .toList();
+    }
+
+    /** Takes the URL that the entry's link starts with. Emails leave it empty, and add it when they are sent. */
+    public static CalendarEntry calendarEntry(Booking booking, Resource resource, Locale locale, String publicUrl) {
+        return new CalendarEntry(
+                booking.id(),
+                booking.revision(),
+                booking.state(),
+                booking.slot(),
+                CalendarEntry.title(
+                        resource.name().in(locale), resource.studio().name().in(locale)),
+                Remarks.place(resource, locale),
+                publicUrl + "/bookings/" + booking.id());
     }
 }

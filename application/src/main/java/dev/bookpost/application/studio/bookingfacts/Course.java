@@ -1,5 +1,7 @@
 package dev.bookpost.application.studio.bookingfacts;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.hours.DayRange;
 import dev.bookpost.domain.studio.hours.TimeRules;
@@ -7,19 +9,16 @@ import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A class that members book as a whole. It has a first and a last day, more than one session, and at most 12 dates of each weekly time.
- * Nothing is stored about it, so it always agrees with the timetable.
+ * The dates of a class that staff have made a course, so that members book it as a whole.
  *
  * @param sessions in order, without those that are closed: seven Tuesdays with one holiday are a course of six dates
  */
@@ -28,40 +27,52 @@ public record Course(Resource resource, List<Slot> sessions) {
 
     public static final int MAX_DATES = 12;
 
-    /** Returns the course that has a session at this start, if there is one. */
-    public static Optional<Course> at(Resource resource, Instant start) {
-        DayRange days = resource.ownRules().days();
-        LocalDate first = days.first();
-        LocalDate last = days.last();
-        if (first == null
-                || last == null
-                || !resource.isClass()
-                || resource.archived()
-                || !last.isBefore(first.plusWeeks(SeriesLimit.MAX_WEEKS))) {
+    /** Returns nothing unless the resource is a course that is not archived. */
+    public static Optional<Course> of(Resource resource) {
+        if (!resource.isCourse() || resource.archived()) {
             return Optional.empty();
         }
-        return sessionsIfFew(resource, first, last)
-                .filter(sessions -> sessions.size() > 1 && indexOf(sessions, start) >= 0)
-                .map(sessions -> new Course(resource, sessions));
+        DayRange days = resource.ownRules().days();
+        LocalDate first = requireNonNull(days.first());
+        TimeRules rules = resource.rules();
+        return Optional.of(new Course(
+                resource,
+                first.datesUntil(first.plusWeeks(SeriesLimit.MAX_WEEKS))
+                        .takeWhile(days::includes)
+                        .flatMap(day -> rules.scheduledOn(day).stream())
+                        .sorted(Comparator.comparing(Slot::start))
+                        .toList()));
     }
 
-    /** Goes through one weekday at a time, so that it stops early for a class that runs for months. */
-    private static Optional<List<Slot>> sessionsIfFew(Resource resource, LocalDate first, LocalDate last) {
-        TimeRules rules = resource.rules();
-        Map<WeeklyTime, Integer> counts = new HashMap<>();
-        List<Slot> sessions = new ArrayList<>();
-        for (int weekday = 0; weekday < 7; weekday++) {
-            for (LocalDate day = first.plusDays(weekday); !day.isAfter(last); day = day.plusWeeks(1)) {
-                for (Slot session : rules.scheduledOn(day)) {
-                    if (counts.merge(WeeklyTime.of(session, resource), 1, Integer::sum) > MAX_DATES) {
-                        return Optional.empty();
-                    }
-                    sessions.add(session);
-                }
-            }
+    /** Returns the course that has a session at this start, if there is one. */
+    public static Optional<Course> at(Resource resource, Instant start) {
+        return of(resource).filter(course -> indexOf(course.sessions, start) >= 0);
+    }
+
+    /** Returns why a resource cannot be the course that staff want it to be, as a catalogue key with its arguments. */
+    public static Optional<String> objectionTo(Resource resource) {
+        DayRange days = resource.ownRules().days();
+        LocalDate first = days.first();
+        if (!resource.ownRules().course()) {
+            return Optional.empty();
         }
-        return Optional.of(
-                sessions.stream().sorted(Comparator.comparing(Slot::start)).toList());
+        if (first == null || days.last() == null) {
+            return Optional.of("fault.course.days");
+        }
+        if (!resource.isClass()) {
+            return Optional.of("fault.course.class");
+        }
+        boolean isTooLong = days.includes(first.plusWeeks(SeriesLimit.MAX_WEEKS))
+                || of(resource).filter(Course::hasTooManyDates).isPresent();
+        return isTooLong ? Optional.of("fault.course.long|" + MAX_DATES) : Optional.empty();
+    }
+
+    private boolean hasTooManyDates() {
+        return sessions.stream()
+                .collect(Collectors.groupingBy(session -> WeeklyTime.of(session, resource), Collectors.counting()))
+                .values()
+                .stream()
+                .anyMatch(dates -> dates > MAX_DATES);
     }
 
     private static int indexOf(List<Slot> sessions, Instant start) {
@@ -73,6 +84,13 @@ public record Course(Resource resource, List<Slot> sessions) {
         WeeklyTime time = WeeklyTime.of(session, resource);
         return sessions.stream()
                 .filter(other -> WeeklyTime.of(other, resource).equals(time))
+                .toList();
+    }
+
+    /** Like {@link #datesLike}, without those that have started. */
+    public List<Slot> upcomingLike(Slot session, Instant now) {
+        return datesLike(session).stream()
+                .filter(date -> date.start().isAfter(now))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.pass.Pass;
 import dev.bookpost.domain.studio.pass.PassRepository;
+import dev.bookpost.domain.studio.refusal.Refusal.Code;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Instant;
 import java.util.HashMap;
@@ -47,15 +48,19 @@ public final class MemberPasses {
                         .findFirst());
     }
 
-    /** Whether a booking could be paid for. Its visit then counts as used in later calls, but nothing is stored. */
-    public boolean setAside(UUID memberId, Resource resource, Slot slot) {
-        List<Pass> covering = covering(memberId, resource, slot);
-        if (covering.stream().anyMatch(pass -> hasPaidFor(pass, resource, slot))) {
-            return true;
+    /** Returns an objection if the resource requires a pass, and none can pay. */
+    public Optional<Code> objectionTo(UUID memberId, Resource resource, Slot slot) {
+        boolean missing = resource.requirements().pass()
+                && usableFor(memberId, resource, slot).isEmpty();
+        return missing ? Optional.of(Code.PASS_REQUIRED) : Optional.empty();
+    }
+
+    /** Counts the visit that a booking would use as used in later calls. Nothing is stored. */
+    public void setAside(UUID memberId, Resource resource, Slot slot) {
+        List<Pass> covering = resource.requirements().pass() ? covering(memberId, resource, slot) : List.of();
+        if (covering.stream().noneMatch(pass -> hasPaidFor(pass, resource, slot))) {
+            withVisit(covering).ifPresent(pass -> setAside.merge(pass.id(), 1, Integer::sum));
         }
-        Optional<Pass> charged = withVisit(covering);
-        charged.ifPresent(pass -> setAside.merge(pass.id(), 1, Integer::sum));
-        return charged.isPresent();
     }
 
     private Optional<Pass> withVisit(List<Pass> covering) {

@@ -58,6 +58,9 @@ public record Remarks(BookingFacts facts, Texts texts) {
     public List<String> restOfCourse(Booking booking, Resource resource, Instant now) {
         Instant start = booking.slot().start();
         Times times = new Times(texts, resource.rules().zone());
+        if (resource.isCourse() && facts.holdsCourse(booking)) {
+            return List.of(texts.get("remark.course.held"));
+        }
         return Course.at(resource, start)
                 .filter(course -> course.sessions().stream()
                         .map(Slot::start)
@@ -78,6 +81,15 @@ public record Remarks(BookingFacts facts, Texts texts) {
                                 "day.month", course.sessions().getLast().start().atZone(times.zone()))))
                 .stream()
                 .toList();
+    }
+
+    /** Names the upcoming dates with this session's weekly time that a member does not have, or returns an empty string. */
+    public String missingDates(OwnCourse course, Slot session, Instant now) {
+        Times times = new Times(texts, course.resource().rules().zone());
+        List<String> days = course.missingLike(session, now).stream()
+                .map(date -> times.day(date.start()))
+                .toList();
+        return days.isEmpty() ? "" : texts.get("remark.course.missing", String.join(", ", days));
     }
 
     /** Says how long a class runs now, if these booked times still have its old length. */

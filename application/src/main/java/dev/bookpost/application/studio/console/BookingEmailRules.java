@@ -15,6 +15,7 @@ import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.emails.BookingMails;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.notice.Notice;
+import dev.bookpost.domain.studio.notice.SeriesNotice;
 import dev.bookpost.domain.studio.notice.SummaryNotice;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Instant;
@@ -105,8 +106,10 @@ record BookingEmailRules(Transaction tx) implements ServiceEmails {
                         timesIn(email),
                         booking,
                         resource,
-                        other -> Objects.equals(
-                                other.details().seriesId(), booking.details().seriesId()));
+                        other -> resource.isCourse()
+                                || Objects.equals(
+                                        other.details().seriesId(),
+                                        booking.details().seriesId()));
     }
 
     /** An email that says that a booking has ended sends nobody anywhere, so its details do not matter. */
@@ -115,7 +118,8 @@ record BookingEmailRules(Transaction tx) implements ServiceEmails {
         return switch (email.kind()) {
             case BookingMails.RECEIVED, BookingMails.CONFIRMED, BookingMails.CHANGED ->
                 details.match(parse(email, BookingMails.Contents.class));
-            case Notice.SERIES_REQUESTED, Notice.SERIES_BOOKED -> details.matchSeries(parse(email, Notice.class));
+            case Notice.SERIES_REQUESTED, Notice.SERIES_BOOKED ->
+                details.matchSeries(parse(email, SeriesNotice.class).notice());
             case Notice.WAITLIST_OFFER -> details.matchOffer(parse(email, Notice.class));
             default -> true;
         };
@@ -149,11 +153,14 @@ record BookingEmailRules(Transaction tx) implements ServiceEmails {
                                         .isBefore(booking.state().fixedAt()));
     }
 
-    /** Returns the times that a notice is about. */
+    /** Returns the times that a notice is about. A plain notice can be read as that of a series. */
     private List<Slot> timesIn(Mail email) {
         boolean isSummary = email.kind().equals(SummaryNotice.SERIES_FAILED)
                 || email.kind().equals(SummaryNotice.CANCELLATION_EXCUSED);
-        return (isSummary ? parse(email, SummaryNotice.class).notice() : parse(email, Notice.class)).slots();
+        return (isSummary
+                        ? parse(email, SummaryNotice.class).notice()
+                        : parse(email, SeriesNotice.class).notice())
+                .slots();
     }
 
     private <T> T parse(Mail email, Class<T> type) {

@@ -1,22 +1,26 @@
 package dev.bookpost.application.studio.emails;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.studio.bookingfacts.BookingFacts;
+import dev.bookpost.application.studio.bookingfacts.OwnCourse;
 import dev.bookpost.application.studio.bookingfacts.Remarks;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingState;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.emails.CalendarEntry;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.notice.CallRepository;
 import dev.bookpost.domain.studio.notice.CallRepository.Change;
 import dev.bookpost.domain.studio.notice.Notice;
+import dev.bookpost.domain.studio.notice.SeriesNotice;
 import dev.bookpost.domain.studio.notice.SummaryNotice;
 import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.domain.studio.time.Slot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Queues the one email that a member gets about several dates of a series. */
@@ -52,31 +56,42 @@ public record SeriesEmails(BookingFacts facts) {
                                 .toList());
     }
 
-    private void enqueue(List<Booking> dates, Resource resource, Member member, boolean byDesk) {
-        Booking first = dates.getFirst();
+    /** An email about a course lists all her dates that have this status, and names those that she lacks. */
+    private void enqueue(List<Booking> changed, Resource resource, Member member, boolean byDesk) {
+        Booking first = changed.getFirst();
         BookingState state = first.state();
         Texts texts = new Texts(member.locale());
         Remarks remarks = new Remarks(facts, texts);
+        Optional<OwnCourse> course = resource.isCourse() && state.isLive()
+                ? Optional.of(OwnCourse.read(facts.tx(), resource, member.id(), state.fixedAt()))
+                : Optional.empty();
+        List<Booking> dates = course.map(own -> own.alongWith(changed)).orElse(changed);
         List<Slot> slots = dates.stream().map(Booking::slot).toList();
         List<String> sentences = new ArrayList<>(
                 state.isLive() ? remarks.teachersAndPlace(resource, slots) : List.of(cause(state, byDesk, texts)));
         sentences.addAll(remarks.cost(dates, resource, state.fixedAt()));
         sentences.addAll(remarks.deadline(resource, dates, state.fixedAt()));
+        String missing = course.map(
+                        own -> remarks.missingDates(own, changed.getLast().slot(), state.fixedAt()))
+                .orElse("");
         // A stranger may have typed the member's own reason.
         String reason = state.reason() == null || state.cancelledBy() == BookingState.Actor.MEMBER
                 ? ""
                 : "\n\n" + texts.get("remark.reason", state.reason());
-        Notice notice = BookingEmails.notice(
-                resource, member.locale(), slots, String.join(" ", sentences) + reason, "/bookings", state.fixedAt());
+        String detail = (missing + "\n\n" + String.join(" ", sentences)).strip() + reason;
+        Notice notice = BookingEmails.notice(resource, member.locale(), slots, detail, "/bookings", state.fixedAt());
         String kind = switch (state.status()) {
             case PENDING -> Notice.SERIES_REQUESTED;
             case CONFIRMED -> Notice.SERIES_BOOKED;
             case CANCELLED -> Notice.SERIES_CANCELLED;
             case FAILED -> SummaryNotice.SERIES_FAILED;
         };
-        Record contents = kind.equals(SummaryNotice.SERIES_FAILED) ? new SummaryNotice(notice, List.of()) : notice;
+        Record ordinary =
+                resource.isCourse() ? SeriesNotice.ofCourse(notice, calendar(dates, resource, member)) : notice;
+        Record contents = kind.equals(SummaryNotice.SERIES_FAILED) ? new SummaryNotice(notice, List.of()) : ordinary;
         // Sharing a group keeps a cancellation from overtaking the confirmation.
-        String group = requireNonNull(first.details().seriesId()).toString();
+        String group =
+                requireNonNullElse(first.details().seriesId(), first.id()).toString();
         facts.tx()
                 .outbox()
                 .add(new NewMail(
@@ -88,6 +103,14 @@ public record SeriesEmails(BookingFacts facts) {
                         contents,
                         null,
                         slots.getLast().end()));
+    }
+
+    /** A request is not in her calendar yet. */
+    private static List<CalendarEntry> calendar(List<Booking> dates, Resource resource, Member member) {
+        return dates.stream()
+                .filter(date -> !date.awaitsDecision())
+                .map(date -> BookingFacts.calendarEntry(date, resource, member.locale(), ""))
+                .toList();
     }
 
     private static String cause(BookingState state, boolean byDesk, Texts texts) {

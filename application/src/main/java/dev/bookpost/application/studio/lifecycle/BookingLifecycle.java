@@ -201,6 +201,9 @@ public final class BookingLifecycle {
             case BookingEvent.Created created -> {
                 bookings.add(created.booking(), locks.resource(booking.resourceId()));
                 locks.facts().noteCreated(booking.id());
+                if (locks.notes().isHeldForCourse(booking.id())) {
+                    locks.facts().mark(booking.id(), BookingTerms.Mark.HOLDS_COURSE);
+                }
             }
             case BookingEvent.Moved moved -> bookings.move(moved.booking(), locks.resource(booking.resourceId()));
             case BookingEvent.StatusChanged changed -> bookings.save(changed.booking());
@@ -251,6 +254,10 @@ public final class BookingLifecycle {
                 .findFirst();
     }
 
+    boolean admit(BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy) {
+        return listeners.stream().allMatch(listener -> listener.admits(locks, request, occupancy));
+    }
+
     /** Reads what decides whether these members could take a free seat without the help of staff. It needs no lock. */
     public Eligibility eligibilityOf(Transaction tx, Set<UUID> memberIds) {
         Instant now = now();
@@ -258,7 +265,8 @@ public final class BookingLifecycle {
         List<Eligibility> rules = listeners.stream()
                 .map(listener -> listener.eligibilityOf(tx, memberIds, now))
                 .toList();
-        return (memberId, resource, slot) -> Seats.objectionFromUpcoming(ahead, memberId, Role.MEMBER, resource, slot)
+        return (memberId, resource, slot) -> SeatRule.objectionFromUpcoming(
+                        ahead, memberId, Role.MEMBER, resource, slot, 0)
                 .or(() -> rules.stream()
                         .flatMap(rule -> rule.objectionTo(memberId, resource, slot).stream())
                         .findFirst());

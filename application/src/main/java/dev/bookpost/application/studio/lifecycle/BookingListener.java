@@ -3,6 +3,7 @@ package dev.bookpost.application.studio.lifecycle;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingDetails;
+import dev.bookpost.domain.studio.booking.Occupancy;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.time.Slot;
@@ -29,6 +30,11 @@ public interface BookingListener {
     default Optional<Refusal.Code> objectionTo(Transaction tx, UUID memberId, Resource resource, Slot slot) {
         return Optional.empty();
     }
+    /** Returns false if {@link #beforeWrite} would keep this free seat for someone else. Otherwise, the booking is written next. */
+    default boolean admits(BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy) {
+        return true;
+    }
+
     /** Like {@link #objectionTo}, for several members, and times that end after a moment. */
     default Eligibility eligibilityOf(Transaction tx, Set<UUID> memberIds, Instant from) {
         return (memberId, resource, slot) -> objectionTo(tx, memberId, resource, slot);

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeNotes {
     private final Map<UUID, UUID> chosenPasses = new HashMap<>();
     private final Set<UUID> heldForAddress = new HashSet<>();
+    private final Set<UUID> heldForCourse = new HashSet<>();
     private final Set<UUID> summarized = new HashSet<>();
     private final Set<UUID> retaken = new HashSet<>();
     private final Set<UUID> admitted = new HashSet<>();
@@ -42,6 +43,15 @@ public final class ChangeNotes {
 
     public boolean isHeldForAddress(UUID bookingId) {
         return heldForAddress.contains(bookingId);
+    }
+
+    /** Notes that confirming the member's address also books the rest of this booking's course. */
+    void holdForCourse(UUID bookingId) {
+        heldForCourse.add(bookingId);
+    }
+
+    boolean isHeldForCourse(UUID bookingId) {
+        return heldForCourse.contains(bookingId);
     }
 
     /** Notes that the caller reports this booking's move in a summary, so listeners must send no email about it. */

@@ -2,6 +2,7 @@ package dev.bookpost.application.studio.lifecycle;
 
 import dev.bookpost.application.studio.bookingfacts.OwnOverlaps;
 import dev.bookpost.application.studio.emails.ExcuseEmail;
+import dev.bookpost.application.studio.emails.SeriesEmails;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingDetails;
 import dev.bookpost.domain.studio.booking.BookingState;
@@ -10,7 +11,6 @@ import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.changepolicy.BookingTerms;
 import dev.bookpost.domain.studio.hours.BookingWindow;
 import dev.bookpost.domain.studio.member.Member;
-import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Instant;
@@ -50,49 +50,52 @@ public final class Seats {
 
     private Optional<Code> objectionTo(SeatRequest request, Occupancy occupancy, Supplier<List<Booking>> upcoming) {
         Resource resource = TimeChecks.asOffered(occupancy.resource(), request.actor(), request.window());
-        if (resource.archived()) {
-            return Optional.of(Code.WRONG_STATE);
-        }
-        return resource.rules()
-                .objectionTo(request.slot(), lifecycle.now(), request.window())
-                .or(() -> objectionToMember(request, resource, upcoming.get()))
-                .or(() -> occupancy.isFree(request.slot(), lifecycle.now())
-                        ? Optional.empty()
-                        : Optional.of(Code.SLOT_TAKEN));
+        return new SeatRule(request.window(), lifecycle.now())
+                .objectionTo(
+                        resource,
+                        request.slot(),
+                        occupancy,
+                        () -> objectionToMember(request, resource, upcoming.get()));
     }
 
     /** Returns why this member could not take a free seat. */
     private Optional<Code> objectionToMember(SeatRequest request, Resource resource, List<Booking> upcoming) {
         OwnOverlaps ahead = new OwnOverlaps(locks.tx(), upcoming, lifecycle.now());
-        return objectionFromUpcoming(ahead, request.memberId(), request.actor().role(), resource, request.slot())
+        return SeatRule.objectionFromUpcoming(
+                        ahead, request.memberId(), request.actor().role(), resource, request.slot(), 0)
                 .or(() -> lifecycle.objectionTo(locks.tx(), request.memberId(), resource, request.slot()));
     }
 
-    /** Returns why a member's upcoming bookings rule out another one. */
-    static Optional<Code> objectionFromUpcoming(
-            OwnOverlaps ahead, UUID memberId, Role actorRole, Resource resource, Slot slot) {
-        if (ahead.overlapping(memberId, slot).findAny().isPresent()) {
-            return Optional.of(Code.ALREADY_BOOKED);
-        }
-        return !actorRole.runsDesk() && RequestRules.isAtLimit(ahead.bookingsOf(memberId), resource)
-                ? Optional.of(Code.TOO_MANY_BOOKINGS)
-                : Optional.empty();
-    }
     /** Reads what is taken at a time, for checking and then taking one seat. Any change to a booking makes it out of date. */
     public Occupancy occupancy(UUID resourceId, Slot slot) {
         return locks.facts().occupancy(locks.resource(resourceId), slot);
     }
+
     /** Returns the confirmed state, or a pending one if this actor needs the studio's approval. */
     public BookingState initialState(Member actor, UUID resourceId, Slot slot) {
         return actor.role().runsDesk()
                 ? BookingState.confirmed(lifecycle.now())
                 : RequestRules.stateFor(locks.resource(resourceId), slot, lifecycle.now());
     }
+
     /** Books a request that passed {@link #objectionTo}. The caller emails the member. */
     public Booking take(
             SeatRequest request, Occupancy occupancy, String note, BookingState state, BookingDetails details) {
         return lifecycle.apply(
                 locks, new BookingEvent.Created(newBooking(request, occupancy, note, state, details), false));
+    }
+
+    /** Whether a free seat may go to this request, which must be taken next. It may not if it belongs to someone on a waitlist. */
+    public boolean admit(SeatRequest request, Occupancy occupancy) {
+        return lifecycle.admit(locks, request, occupancy);
+    }
+
+    /** Holds a date of a course until the member confirms her address, and emails her the link. */
+    public Booking holdForCourse(SeatRequest request, Occupancy occupancy, String note, BookingState state) {
+        Booking booking = newBooking(request, occupancy, note, state, BookingDetails.NONE);
+        locks.notes().holdForAddress(booking.id());
+        locks.notes().holdForCourse(booking.id());
+        return lifecycle.apply(locks, new BookingEvent.Created(booking, true));
     }
 
     /** Books a request that passed {@link #objectionTo}, and tells the member that it came from the waitlist. */
@@ -142,9 +145,14 @@ public final class Seats {
         return excused;
     }
 
-    /** Asks staff to decide on the pending dates of a series, after they have all been taken. */
-    public void requestApproval(List<Booking> dates) {
-        lifecycle.seriesRequested(locks, dates);
+    /** Emails the member about the dates of a series that have all been taken. If they are pending, it asks staff to decide. */
+    public void announceSeries(List<Booking> dates) {
+        Booking first = dates.getFirst();
+        new SeriesEmails(locks.facts())
+                .send(dates, locks.resource(first.resourceId()), locks.member(first.memberId()), false);
+        if (first.awaitsDecision()) {
+            lifecycle.seriesRequested(locks, dates);
+        }
     }
 
     /**

@@ -40,9 +40,11 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
 
     private static boolean needsApprovalRequest(BookingEvent event, BookingLocks locks) {
         Booking booking = event.booking();
-        boolean coveredElsewhere = event instanceof BookingEvent.Created
-                ? booking.details().seriesId() != null
-                : locks.notes().isMoveSummarized(booking.id());
+        boolean coveredElsewhere = switch (event) {
+            case BookingEvent.Created created -> created.booking().details().seriesId() != null;
+            case BookingEvent.StatusChanged changed -> !changed.notifyMember();
+            default -> locks.notes().isMoveSummarized(booking.id());
+        };
         return booking.state().status() == Status.PENDING && !booking.details().offered() && !coveredElsewhere;
     }
 

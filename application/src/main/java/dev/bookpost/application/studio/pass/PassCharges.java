@@ -110,12 +110,7 @@ public record PassCharges() implements BookingListener {
 
     @Override
     public Eligibility eligibilityOf(Transaction tx, Set<UUID> memberIds, Instant from) {
-        MemberPasses passes = new MemberPasses(tx, memberIds, from);
-        return (memberId, resource, slot) -> {
-            boolean missing = resource.requirements().pass()
-                    && passes.usableFor(memberId, resource, slot).isEmpty();
-            return missing ? Optional.of(Code.PASS_REQUIRED) : Optional.empty();
-        };
+        return new MemberPasses(tx, memberIds, from)::objectionTo;
     }
 
     private static Stream<Pass> covering(Transaction tx, UUID memberId, Resource resource, Slot slot) {

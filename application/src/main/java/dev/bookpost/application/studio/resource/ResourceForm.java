@@ -3,6 +3,7 @@ package dev.bookpost.application.studio.resource;
 import static dev.bookpost.domain.studio.text.Localized.NONE;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.studio.bookingfacts.Course;
 import dev.bookpost.application.studio.resource.StudioForm.ClosureForm;
 import dev.bookpost.domain.studio.booking.Requirements;
 import dev.bookpost.domain.studio.booking.Resource;
@@ -36,7 +37,8 @@ public record ResourceForm(
         String teacher,
         String room,
         String firstDay,
-        String lastDay) {
+        String lastDay,
+        Boolean course) {
 
     private static final int MOST_PLACES = 1_000;
     private static final int MOST_LENGTHS = 20;
@@ -57,7 +59,7 @@ public record ResourceForm(
                 rules.lengths(), rules.everyMinutes(), rules.breakMinutes(),
                 rules.noticeHours(), rules.horizonDays(), resource.freeCancelHours(), resource.maxPerMember(),
                 resource.requirements().pass(), resource.requirements().teacher(), resource.requirements().room(),
-                Objects.toString(rules.days().first(), null), Objects.toString(rules.days().last(), null));
+                Objects.toString(rules.days().first(), null), Objects.toString(rules.days().last(), null), resource.isCourse());
     }
 
     Resource toResource(UUID id, Studio studio, Instant now) {
@@ -71,7 +73,7 @@ public record ResourceForm(
                 faults.read("closures", closures, List.of(), "fault.closures", all -> ClosureForm.read(all, zone, now)),
                 minutes,
                 number(faults, "everyMinutes", everyMinutes, 0), number(faults, "breakMinutes", breakMinutes, 0),
-                number(faults, "noticeHours", noticeHours, 0), number(faults, "horizonDays", horizonDays, 730));
+                number(faults, "noticeHours", noticeHours, 0), number(faults, "horizonDays", horizonDays, 730), requireNonNullElse(course, false));
         Resource resource = new Resource(
                 id, studio,
                 faults.read("name", requireNonNullElse(names, Map.of()), NONE, "fault.name", Localized::names),
@@ -94,6 +96,7 @@ public record ResourceForm(
                 .unless(rules.noticeHours() < rules.horizonDays() * 24, "horizonDays",
                         "fault.horizon|" + (rules.noticeHours() / 24 + 1))
                 .refuse();
+        Course.objectionTo(resource).ifPresent(fault -> faults.unless(false, "course", fault).refuse());
         return resource;
     }
 

@@ -6,6 +6,7 @@ import dev.bookpost.application.studio.booking.Bookings;
 import dev.bookpost.application.studio.booking.Cancellation;
 import dev.bookpost.application.studio.booking.ChangeConsent;
 import dev.bookpost.application.studio.bookingfacts.BookingView;
+import dev.bookpost.application.studio.bookingfacts.OwnCourse;
 import dev.bookpost.application.studio.bookingfacts.SeriesLimit;
 import dev.bookpost.application.studio.emails.SeriesEmails;
 import dev.bookpost.application.studio.heldseats.HeldSeatReader;
@@ -13,13 +14,11 @@ import dev.bookpost.application.studio.lifecycle.BookingLocks;
 import dev.bookpost.application.studio.lifecycle.Seats;
 import dev.bookpost.application.studio.lifecycle.Seats.SeatRequest;
 import dev.bookpost.application.studio.series.SeriesConflicts.Conflict;
-import dev.bookpost.application.studio.waitlist.WaitlistPriority;
-import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingDetails;
+import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.booking.BookingState;
-import dev.bookpost.domain.studio.booking.BookingState.Status;
 import dev.bookpost.domain.studio.booking.Occupancy;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.hours.BookingWindow;
@@ -30,16 +29,15 @@ import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.waitlist.Freed;
+import dev.bookpost.domain.studio.waitlist.WaitlistRepository;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -73,64 +71,17 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         return transactions.callAsWriter(tx -> {
             BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), List.of(first.memberId()));
             Access.refuseIfRevoked(tx, first.actor());
-            Outcome series = bookAvailable(locks, first, weeks, date -> true, "");
+            Outcome series = bookAvailable(locks, first, weeks);
             if (series.bookings().isEmpty()
                     || (!skipConflicts && !series.skipped().isEmpty())) {
                 throw new SeriesConflicts(series.skipped());
             }
-            announce(locks, series.bookings());
+            locks.seats().announceSeries(series.bookings());
             return new BookedSeries(
                     series.seriesId(),
                     series.bookings().stream().map(locks::view).toList(),
                     series.skipped());
         });
-    }
-
-    /**
-     * Books exactly these dates of a weekly time, or none of them. Those that the member already has are left alone, so repeating the
-     * request changes nothing.
-     *
-     * @param first a session with that weekly time, which is not after any of the dates
-     * @return the member's bookings on the dates
-     */
-    public List<Booking> bookDates(SeatRequest first, Set<LocalDate> dates, String typedNote) {
-        authorize(first);
-        String note = Bookings.cleanNote(typedNote);
-        return transactions.callAsWriter(tx -> {
-            BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), List.of(first.memberId()));
-            Access.refuseIfRevoked(tx, first.actor());
-            Outcome series = bookAvailable(locks, first, MAX_WEEKS, dates::contains, note);
-            List<Booking> all = new ArrayList<>(series.bookings());
-            all.addAll(alreadyBooked(tx, first, series.skipped()));
-            if (all.isEmpty() || all.size() < dates.size()) {
-                throw Refusal.because(Code.WRONG_STATE, "fault.course.changed");
-            }
-            if (!series.bookings().isEmpty()) {
-                announce(locks, series.bookings());
-            }
-            return all;
-        });
-    }
-
-    /** Returns one booking for each of the skipped dates that the member has booked before. */
-    private List<Booking> alreadyBooked(Transaction tx, SeatRequest first, List<Conflict> skipped) {
-        List<Booking> upcoming =
-                skipped.isEmpty() ? List.of() : tx.bookings().findAhead(first.memberId(), clock.instant());
-        return skipped.stream()
-                .flatMap(date -> upcoming.stream()
-                        .filter(booking -> booking.resourceId().equals(first.resourceId())
-                                && booking.slot().start().equals(date.slot().start()))
-                        .limit(1))
-                .toList();
-    }
-
-    private static void announce(BookingLocks locks, List<Booking> dates) {
-        Booking first = dates.getFirst();
-        new SeriesEmails(locks.facts())
-                .send(dates, locks.resource(first.resourceId()), locks.member(first.memberId()), false);
-        if (first.state().status() == Status.PENDING) {
-            locks.seats().requestApproval(dates);
-        }
     }
 
     private void authorize(SeatRequest request) {
@@ -144,8 +95,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         }
     }
 
-    private Outcome bookAvailable(
-            BookingLocks locks, SeatRequest first, int weeks, Predicate<LocalDate> wanted, String note) {
+    private Outcome bookAvailable(BookingLocks locks, SeatRequest first, int weeks) {
         UUID id = UUID.randomUUID();
         Member member = locks.member(first.memberId());
         Seats seats = locks.seats();
@@ -158,9 +108,6 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         int dates = rules.days().weeksFrom(firstStart.toLocalDate(), weeks);
         for (int week = 0; week < dates; week++) {
             ZonedDateTime start = firstStart.plusWeeks(week);
-            if (!wanted.test(start.toLocalDate())) {
-                continue;
-            }
             Slot slot = rules.repeatAt(start.toInstant(), first.slot());
             SeatRequest request = new SeatRequest(first.actor(), member.id(), first.resourceId(), slot, first.window());
             boolean skippedByClockChange = !start.toLocalTime().equals(firstStart.toLocalTime());
@@ -169,11 +116,11 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
                     skippedByClockChange ? Optional.of(Code.OFF_GRID) : seats.objectionTo(request, occupancy, upcoming);
             if (held.contains(slot.start())) {
                 conflicts.add(new Conflict(start.toLocalDate(), slot, Code.ALREADY_BOOKED));
-            } else if (objection.isPresent() || !WaitlistPriority.admit(locks, request, occupancy, Set.of())) {
+            } else if (objection.isPresent() || !seats.admit(request, occupancy)) {
                 conflicts.add(new Conflict(start.toLocalDate(), slot, objection.orElse(Code.SLOT_TAKEN)));
             } else {
                 BookingState state = seats.initialState(first.actor(), first.resourceId(), slot);
-                booked.add(seats.take(request, occupancy, note, state, BookingDetails.ofSeries(id)));
+                booked.add(seats.take(request, occupancy, "", state, BookingDetails.ofSeries(id)));
                 upcoming.add(booked.getLast());
             }
         }
@@ -190,7 +137,8 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
     }
 
     /**
-     * Cancels this date and all later ones that have not started. The cancellation deadline applies if the member
+     * Cancels this date and all later ones of its series that have not started. In a course, those are all the member's later bookings, and
+     * she leaves their waitlists too. The cancellation deadline applies if the member
      * cancels, or asked staff to.
      */
     public List<BookingView> cancelFrom(
@@ -202,16 +150,19 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         String reason = Bookings.cleanReason(typedReason);
         return transactions.callAsWriter(tx -> {
             Booking found = Bookings.visible(tx, actor, bookingId);
-            BookingLocks locks = approvals
-                    .lifecycle()
-                    .lockFor(tx, List.of(found), Freed.seriesOf(tx.bookings(), found, clock.instant()));
+            List<Booking> sameClass = tx.bookings().findAhead(found.memberId(), clock.instant()).stream()
+                    .filter(date -> date.resourceId().equals(found.resourceId()))
+                    .toList();
+            BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found), Freed.seatsOf(sameClass));
             Access.refuseIfRevoked(tx, actor);
             Resource resource = locks.resource(found.resourceId());
             Cancellation cancellation = Cancellation.by(locks.facts(), actor, found, consent, reason, clock.instant());
-            List<Booking> dates = datesFrom(locks, locks.lock(found));
+            List<Booking> dates =
+                    resource.isCourse() ? leaveCourse(locks, locks.lock(found)) : datesFrom(locks, locks.lock(found));
             cancellation.checkCost(dates, resource);
-            // Only a date's own email removes its own calendar invitation.
-            Set<UUID> separate = locks.facts().emailedSeparately(dates);
+            // Only a date's own email removes its own calendar invitation. A course's summary has a calendar file
+            // instead.
+            Set<UUID> separate = resource.isCourse() ? Set.of() : locks.facts().emailedSeparately(dates);
             List<Booking> cancelled = new ArrayList<>();
             for (Booking date : dates) {
                 Booking prepared = cancellation.prepare(date, resource);
@@ -226,6 +177,21 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
             }
             return BookingView.read(tx, cancelled, clock.instant());
         });
+    }
+
+    /** Returns the locked dates to cancel. Their waitlists would book her again, so she leaves them, and all others if she keeps no date. */
+    private List<Booking> leaveCourse(BookingLocks locks, Booking first) {
+        Instant now = clock.instant();
+        OwnCourse course = OwnCourse.read(locks.tx(), locks.resource(first.resourceId()), first.memberId(), now);
+        List<Booking> dates = course.from(first, now);
+        Instant from = !dates.isEmpty() && dates.size() == course.bookings().size()
+                ? now
+                : first.slot().start();
+        WaitlistRepository waitlists = locks.tx().waitlists();
+        waitlists
+                .list(new Filter(null, first.resourceId(), first.memberId(), from, null))
+                .forEach(entry -> waitlists.remove(entry.id()));
+        return dates.stream().map(locks::lock).toList();
     }
 
     private List<Booking> datesFrom(BookingLocks locks, Booking first) {

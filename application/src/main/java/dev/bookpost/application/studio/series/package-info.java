@@ -1,2 +1,2 @@
-/** Books the same time every week, which is also how a course is booked. Start at {@code WeeklySeries}. */
+/** Books the same time every week, in {@code WeeklySeries}. {@code Courses} books the dates of a course as such a series. */
 package dev.bookpost.application.studio.series;

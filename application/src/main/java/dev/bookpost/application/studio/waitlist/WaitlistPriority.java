@@ -47,6 +47,11 @@ public record WaitlistPriority() implements BookingListener {
         return booking.details();
     }
 
+    @Override
+    public boolean admits(BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy) {
+        return admit(locks, request, occupancy, Set.of());
+    }
+
     /**
      * Does the work of {@link #beforeWrite} for a booking that is written next, but returns false instead of refusing. The booking is not
      * checked again: someone who is not locked can become eligible at any moment, and a refusal would undo the caller's other changes.

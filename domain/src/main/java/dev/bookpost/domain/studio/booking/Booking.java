@@ -57,6 +57,10 @@ public record Booking(
         return new Booking(id, resourceId, unit, memberId, note, slot, state, request, revision, createdAt, changed);
     }
 
+    public Booking withNote(String changed) {
+        return new Booking(id, resourceId, unit, memberId, changed, slot, state, request, revision, createdAt, details);
+    }
+
     /** Attendance can be recorded from one hour before the start. */
     public boolean takesAttendance(Instant now) {
         return state.status() == BookingState.Status.CONFIRMED && !now.plus(Duration.ofHours(1)).isBefore(slot.start());

@@ -29,6 +29,10 @@ public record BookingDetails(
         return new BookingDetails(id, null, false, null, false, false, false);
     }
 
+    public BookingDetails inSeries(UUID id) {
+        return new BookingDetails(id, passId, offered, attendance, movedLate, cancelledLate, waived);
+    }
+
     public BookingDetails withPass(@Nullable UUID id) {
         return new BookingDetails(seriesId, id, offered, attendance, movedLate, cancelledLate, waived);
     }

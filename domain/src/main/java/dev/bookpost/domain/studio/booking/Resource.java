@@ -107,6 +107,11 @@ public record Resource(
         return capacity > 1 && ownRules.lengths().size() == 1 && !ownRules.hours().isAlwaysOpen();
     }
 
+    /** Whether staff have made this class a course. The previous release can save one without its days, and then it is none. */
+    public boolean isCourse() {
+        return ownRules.course() && isClass() && ownRules.days().first() != null && ownRules.days().last() != null;
+    }
+
     /** Returns the times of the shortest length on a day, whether or not they can still be booked. */
     public List<Slot> scheduledOn(LocalDate day) {
         return archived ? List.of() : rules().scheduledOn(day);

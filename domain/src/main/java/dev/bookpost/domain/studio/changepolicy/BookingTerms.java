@@ -21,6 +21,8 @@ public record BookingTerms(@Nullable Integer freeCancelHours, Set<Mark> marks) {
         CANCELLED_BY_DESK,
         /** Staff asked for it, so it waits only for approval although its member's address is unconfirmed. */
         ADDRESS_VOUCHED,
+        /** A newcomer holds it, and confirming her address also books the rest of its course. */
+        HOLDS_COURSE,
         /** It was a waitlist offer that the member did not accept in time. */
         OFFER_EXPIRED,
         /** It is a date of a series that has had an email of its own, so summaries no longer cover it. */

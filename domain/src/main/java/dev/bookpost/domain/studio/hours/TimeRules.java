@@ -19,10 +19,11 @@ import java.util.stream.Stream;
  * @param lengths in minutes; none: any up to a month
  * @param everyMinutes between two starts, counted from each opening; 0: a booking can start at any time
  * @param breakMinutes after each booking
+ * @param course whether staff have made it a course, whose dates all open for booking with the first
  */
 public record TimeRules(
         ZoneId zone, OpeningHours hours, DayRange days, List<Closure> closures, List<Integer> lengths,
-        int everyMinutes, int breakMinutes, int noticeHours, int horizonDays) {
+        int everyMinutes, int breakMinutes, int noticeHours, int horizonDays, boolean course) {
 
     public static final Duration LONGEST = Duration.ofDays(31);
     private static final int OFFERED_EVERY_MINUTES = 30;
@@ -84,7 +85,7 @@ public record TimeRules(
     }
 
     public TimeRules withDays(DayRange other) {
-        return new TimeRules(zone, hours, other, closures, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays);
+        return new TimeRules(zone, hours, other, closures, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays, course);
     }
 
     private boolean isOpen(Slot slot) {
@@ -174,15 +175,15 @@ public record TimeRules(
     }
 
     public TimeRules withOnlyClosures(List<Closure> all) {
-        return new TimeRules(zone, hours, days, all, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays);
+        return new TimeRules(zone, hours, days, all, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays, course);
     }
 
     public TimeRules withoutWindow() {
-        return new TimeRules(zone, hours, days, closures, lengths, everyMinutes, breakMinutes, 0, MAX_HORIZON_DAYS);
+        return new TimeRules(zone, hours, days, closures, lengths, everyMinutes, breakMinutes, 0, MAX_HORIZON_DAYS, course);
     }
 
     public TimeRules withoutNotice() {
-        return new TimeRules(zone, hours, days, closures, lengths, everyMinutes, breakMinutes, 0, horizonDays);
+        return new TimeRules(zone, hours, days, closures, lengths, everyMinutes, breakMinutes, 0, horizonDays, course);
     }
 
     public Slot withBreak(Slot slot) {
@@ -210,7 +211,20 @@ public record TimeRules(
 
     /** Returns when members can first book a time. */
     public Instant opensAt(Slot slot) {
-        return slot.start().minus(Duration.ofDays(horizonDays));
+        return courseSpan().map(Slot::start).filter(slot.start()::isAfter).orElse(slot.start()).minus(Duration.ofDays(horizonDays));
+    }
+
+    /** Returns the period from a course's first opening to the end of its last day, whatever is closed. */
+    private Optional<Slot> courseSpan() {
+        if (!course || days.first() == null || days.last() == null) {
+            return Optional.empty();
+        }
+        Instant end = days.last().plusDays(1).atStartOfDay(zone).toInstant();
+        return days.first().datesUntil(days.first().plusDays(8))
+                .flatMap(day -> hours.on(day, zone).stream().map(Slot::start).sorted())
+                .findFirst()
+                .filter(end::isAfter)
+                .map(start -> new Slot(start, end));
     }
 
     private Instant earliest(Instant now) {
@@ -218,7 +232,8 @@ public record TimeRules(
     }
 
     private Instant latest(Instant now) {
-        return now.plus(Duration.ofDays(horizonDays));
+        Instant horizon = now.plus(Duration.ofDays(horizonDays));
+        return courseSpan().filter(span -> !span.start().isAfter(horizon)).map(Slot::end).filter(horizon::isBefore).orElse(horizon);
     }
 
     private boolean hasKnownLength(Slot slot) {

@@ -92,7 +92,8 @@ class CapacityPropertyTest {
                 60,
                 breakHours * 60,
                 0,
-                30);
+                30,
+                false);
         return new Resource(
                 new UUID(0, 0),
                 studio,

@@ -23,7 +23,16 @@ class WholeDayTest {
     void a_length_of_whole_days_follows_the_clocks(LocalDate day, int days) {
         int minutes = days * 1440;
         TimeRules rules = new TimeRules(
-                BERLIN, new OpeningHours(Map.of()), DayRange.UNLIMITED, List.of(), List.of(minutes), 1440, 0, 0, 730);
+                BERLIN,
+                new OpeningHours(Map.of()),
+                DayRange.UNLIMITED,
+                List.of(),
+                List.of(minutes),
+                1440,
+                0,
+                0,
+                730,
+                false);
         assertThat(rules.slotsOn(day, minutes, NOW)).containsExactly(Slot.ofDays(day, day.plusDays(days), BERLIN));
     }
 }

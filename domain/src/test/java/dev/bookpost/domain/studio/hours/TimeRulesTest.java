@@ -94,7 +94,7 @@ class TimeRulesTest {
         Closure holiday =
                 new Closure(LocalDateTime.parse("2027-03-01T10:00"), LocalDateTime.parse("2027-03-02T00:00"), null);
         TimeRules rules = new TimeRules(
-                BERLIN, new OpeningHours(Map.of("mon", "07:00-13:00")), DayRange.UNLIMITED, List.of(holiday), List.of(60), 60, 0, 0, 30);
+                BERLIN, new OpeningHours(Map.of("mon", "07:00-13:00")), DayRange.UNLIMITED, List.of(holiday), List.of(60), 60, 0, 0, 30, false);
         assertThat(rules.slotsOn(MONDAY, 60, BEFORE)).extracting(slot -> slot.start().toString())
                 .containsExactly("2027-03-01T06:00:00Z", "2027-03-01T07:00:00Z", "2027-03-01T08:00:00Z");
     }
@@ -110,12 +110,12 @@ class TimeRulesTest {
     /** Without lengths and a grid. */
     private static TimeRules anyTime(Map<String, String> hours) {
         return new TimeRules(
-                BERLIN, new OpeningHours(hours), DayRange.UNLIMITED, List.of(), List.of(), 0, 0, 0, 30);
+                BERLIN, new OpeningHours(hours), DayRange.UNLIMITED, List.of(), List.of(), 0, 0, 0, 30, false);
     }
 
     private static TimeRules rules(Map<String, String> hours, int noticeHours) {
         return new TimeRules(
-                BERLIN, new OpeningHours(hours), DayRange.UNLIMITED, List.of(), List.of(60), 60, 0, noticeHours, 30);
+                BERLIN, new OpeningHours(hours), DayRange.UNLIMITED, List.of(), List.of(60), 60, 0, noticeHours, 30, false);
     }
 
     private static Slot slot(String start, int hours) {

@@ -193,7 +193,7 @@ class RoundTripsTest {
                 path,
                 number -> edit(
                         yoga,
-                        "'firstDay': '2027-03-05', 'lastDay': '"
+                        "'course': true, 'firstDay': '2027-03-05', 'lastDay': '"
                                 + LocalDate.of(2027, 3, 5).plusWeeks(2L * number) + "'"));
     }
 

@@ -4,6 +4,7 @@ import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.application.studio.booking.BookingSummaries;
 import dev.bookpost.application.studio.booking.Bookings;
 import dev.bookpost.application.studio.booking.ChangeConsent;
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.application.studio.console.Deliveries;
 import dev.bookpost.application.studio.resource.Resources.Offer;
 import dev.bookpost.application.studio.waitlist.Waitlists;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What members have booked, where its mails are, and what they can still change. */
 public record BookingPages(Pages pages) {
@@ -51,7 +53,7 @@ public record BookingPages(Pages pages) {
                 pages.render(ctx, "booking.jte", booked(ctx, Form.ofQuery(pages.page(ctx), ctx))));
         routes.get("/bookings/{id}/calendar.ics", this::calendar);
         routes.get("/bookings/{id}/cancel", ctx -> {
-            Booked booked = booked(ctx);
+            Booked booked = booked(ctx, Form.ofQuery(pages.page(ctx), ctx));
             Booked.change(pages, ctx, booked, "cancel.jte", booked);
         });
         routes.post("/bookings/{id}/cancel", ctx -> change(ctx, "cancel.jte", "", (form, id) -> cancel(ctx, form, id)));
@@ -75,10 +77,8 @@ public record BookingPages(Pages pages) {
         public static Booked of(Pages pages, Form form, Visit visit, List<Deliveries.Entry> mails) {
             boolean unproved = pages.useCases().approvals().waitsForAddress(visit.member());
             Booking booking = visit.booking();
-            Look look = CalledOff.of(booking, visit.resource(), form.page().now())
-                    .filter(calledOff -> booking.isAhead(form.page().now()))
-                    .map(calledOff -> calledOff.cause() == CalledOff.Cause.CLOSED ? Look.CLOSED : Look.DROPPED)
-                    .orElseGet(() -> Look.of(booking, form.page().now(), unproved && !summariesOf(pages).isVouchedFor(booking)));
+            Look look = Look.of(
+                    booking, visit.resource(), form.page().now(), () -> unproved && !summariesOf(pages).isVouchedFor(booking));
             return new Booked(
                     form, booking, visit.resource(), visit.member(), unproved, look, mails, summariesOf(pages));
         }
@@ -137,6 +137,16 @@ public record BookingPages(Pages pages) {
         /** Returns nothing unless the booking takes place, and is for a date of a course. */
         public Optional<CourseView> course() {
             return booking.state().isLive() ? CourseView.of(page(), resource, booking.slot()) : Optional.empty();
+        }
+
+        /** Returns the label of the choice to cancel the later dates too, or an empty string if there is none. */
+        public String followingText() {
+            if (booking.isRunning(page().now())) {
+                return "";
+            }
+            return OwnCourseView.of(this)
+                    .map(course -> course.later().isEmpty() ? "" : course.laterText())
+                    .orElseGet(() -> booking.details().seriesId() == null ? "" : page().text("series.cancel"));
         }
 
         /** Returns the sessions that hold a seat for the visitor's own booking. It reads the database if the class has moved. */
@@ -311,12 +321,13 @@ public record BookingPages(Pages pages) {
         Booking booking = booked.booking();
         ctx.contentType("text/calendar; charset=utf-8");
         ctx.header("Content-Disposition", "attachment; filename=\"booking.ics\"");
-        ctx.result(new CalendarEntry(
-                booking.id(), booking.revision(), booking.state(), booking.slot(),
-                CalendarEntry.title(booked.page().text(booked.resource().name()), booked.page().letterhead().name()),
-                CalendarEntry.place(
-                        booked.resource().place(booked.page().texts().locale()), booked.page().letterhead().address()),
-                pages.settings().publicUrl() + "/bookings/" + booking.id()).text());
+        Stream<Booking> others = OwnCourseView.of(booked).stream()
+                .flatMap(view -> view.course().bookings().stream().filter(view::isOther))
+                .filter(date -> !booked.resource().isCalledOff(date.slot()));
+        ctx.result(CalendarEntry.file(Stream.concat(Stream.of(booking), others)
+                .map(date -> BookingFacts.calendarEntry(
+                        date, booked.resource(), booked.page().texts().locale(), pages.settings().publicUrl()))
+                .toList()));
     }
 
     private void cancel(Context ctx, Form form, UUID id) {

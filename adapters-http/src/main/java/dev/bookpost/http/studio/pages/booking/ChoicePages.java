@@ -16,6 +16,7 @@ import dev.bookpost.http.server.Limits;
 import dev.bookpost.http.studio.pages.Destination;
 import dev.bookpost.http.studio.pages.Form;
 import dev.bookpost.http.studio.pages.Pages;
+import dev.bookpost.http.studio.pages.ResourceDays;
 import dev.bookpost.http.studio.pages.account.SignInPages;
 import dev.bookpost.http.studio.pages.account.SignInPages.Arrival;
 import dev.bookpost.http.studio.pages.booking.BookingPages.Booked;
@@ -25,6 +26,7 @@ import io.javalin.validation.Validator;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** From a chosen time to a booking. The time stands in the address, so that it survives every answer. */
@@ -85,6 +87,19 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
 
         public Optional<CourseView> course() {
             return moving == null ? CourseView.of(form.page(), resource, wish.slot()) : Optional.empty();
+        }
+
+        /** Returns the times to offer in place of a refused one. */
+        public List<Slot> alternatives() {
+            Set<Instant> own = moving == null
+                    ? Set.of()
+                    : form.page().useCases().courses().startsNotToOffer(moving.booking(), resource);
+            return form.refusal().alternatives().stream().filter(slot -> !own.contains(slot.start())).toList();
+        }
+
+        public boolean offersWeekly() {
+            return moving == null && form.page().member().isPresent() && !resource.isCourse()
+                    && new ResourceDays(form.page(), resource).weeksFrom(wish.slot(), 2) > 1;
         }
 
         public String weeklyLink() {
@@ -158,7 +173,10 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
             Choice choice = choice(ctx, form);
             if (form.has(CourseOffer.FIELD) && choice.moving() == null) {
                 limits.countBooking(ctx, member, false);
-                pages.go(ctx, CourseOffer.book(form, member, choice.wish()));
+                Supplier<String> booking = () -> CourseOffer.book(choice.form(), member, choice.wish());
+                boolean sendsLink = pages.useCases().approvals().waitsForAddress(member)
+                        && pages.useCases().bookings().upcoming(member).isEmpty();
+                pages.go(ctx, sendsLink ? limits.countMail(ctx, mailbox(member), booking) : booking.get());
                 return;
             }
             if (leadsToHeldSeat(ctx, choice)) {

@@ -1,12 +1,12 @@
 package dev.bookpost.http.studio.pages.booking;
 
+import dev.bookpost.application.studio.UseCases;
 import dev.bookpost.application.studio.booking.Bookings.Wish;
-import dev.bookpost.application.studio.lifecycle.Seats.SeatRequest;
-import dev.bookpost.application.studio.series.CourseDates.CourseDate;
-import dev.bookpost.application.studio.series.CourseDates.Status;
+import dev.bookpost.application.studio.course.CourseDates;
+import dev.bookpost.application.studio.course.CourseDates.CourseDate;
+import dev.bookpost.application.studio.course.CourseDates.Status;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Resource;
-import dev.bookpost.domain.studio.hours.BookingWindow;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.text.Typed;
@@ -23,20 +23,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The list of a course's dates, and the button that books the available ones as a series. The button sends the dates that the page showed,
- * so a member never gets fewer than it promised.
+ * The list of a course's dates, and the button that books the available ones. The button sends the dates that the page showed, so a
+ * member never gets fewer than it promised.
  */
 @NullMarked
-public record CourseOffer(CourseView view, List<CourseDate> dates) {
-
+public record CourseOffer(CourseView view, CourseDates checked) {
     public static final String FIELD = "course";
 
     /** Books the dates of a pressed button, and returns the path of the page that shows them. */
     static String book(Form form, Member member, Wish wish) {
-        SeatRequest first =
-                new SeatRequest(member, member.id(), wish.resourceId(), wish.slot(), BookingWindow.ENFORCED);
-        List<Booking> booked = form.page().useCases().series().bookDates(first, datesIn(form), wish.note());
-        return "/bookings" + SeriesPage.done(booked.getFirst());
+        UseCases useCases = form.page().useCases();
+        Booking first = useCases.courses().book(member, wish.resourceId(), wish.slot(), datesIn(form), wish.note());
+        if (!member.role().runsDesk() && useCases.approvals().waitsForAddress(member)) {
+            return "/bookings/" + first.id();
+        }
+        return first.awaitsDecision() ? "/bookings?done=courseRequested" : "/bookings?done=course";
     }
 
     private static Set<LocalDate> datesIn(Form form) {
@@ -47,26 +48,38 @@ public record CourseOffer(CourseView view, List<CourseDate> dates) {
         }
     }
 
-    boolean isComplete() {
-        return with(Status.OWN).size() == dates.size();
+    public List<CourseDate> dates() {
+        return checked.dates();
     }
 
-    /** There is no button if it would do the same as the form's own. */
+    /** Returns the dates that the visitor does not have. */
+    public List<CourseDate> others() {
+        return dates().stream().filter(date -> date.status() != Status.OWN).toList();
+    }
+
+    /** There is no button if it would do the same as the form's own, or if she has pressed it and has yet to confirm her address. */
     public boolean hasButton() {
-        return page().member().isPresent() && !needsConfirmation() && hasOtherDates();
+        return !checked.awaitsAddress() && hasOtherDates();
     }
 
-    public boolean needsConfirmation() {
-        return Unconfirmed.visitorOf(page()).isPresent();
+    /** Says what stands between the visitor and the available dates, or returns an empty string. */
+    public String addressText() {
+        if (checked.awaitsAddress() && hasOtherDates()) {
+            return page().text("course.awaited");
+        }
+        boolean mayWait = page().member().isEmpty()
+                ? page().useCases().approvals().confirmedEmailOnly()
+                : Unconfirmed.visitorOf(page()).isPresent();
+        return mayWait && hasButton() ? page().text("course.unconfirmed") : "";
     }
 
-    public boolean hasOtherDates() {
+    private boolean hasOtherDates() {
         return available().stream()
                 .anyMatch(slot -> !slot.start().equals(view.session().start()));
     }
 
     public List<Slot> available() {
-        return with(Status.AVAILABLE);
+        return checked.with(Status.AVAILABLE);
     }
 
     public String buttonValue() {
@@ -81,8 +94,8 @@ public record CourseOffer(CourseView view, List<CourseDate> dates) {
 
     private String buttonKey() {
         int available = available().size();
-        int own = with(Status.OWN).size();
-        if (available + own < dates.size()) {
+        int own = checked.with(Status.OWN).size();
+        if (available + own < dates().size()) {
             return "course.available";
         }
         if (own > 0) {
@@ -117,12 +130,5 @@ public record CourseOffer(CourseView view, List<CourseDate> dates) {
 
     public Page page() {
         return view.page();
-    }
-
-    private List<Slot> with(Status status) {
-        return dates.stream()
-                .filter(date -> date.status() == status)
-                .map(CourseDate::slot)
-                .toList();
     }
 }

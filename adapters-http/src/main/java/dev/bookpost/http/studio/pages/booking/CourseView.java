@@ -8,7 +8,6 @@ import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import dev.bookpost.http.studio.pages.Destination;
 import dev.bookpost.http.studio.pages.Page;
 import dev.bookpost.http.studio.pages.ResourceDays;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -34,26 +33,9 @@ public record CourseView(Page page, Course course, Slot session) {
                 : page.text("course.position.weekly", course.numberOf(session), dates, until, weeklyTime(session), all);
     }
 
-    /** Returns the offer to book this date and the later ones, if there are any. */
-    public Optional<CourseOffer> offerFromHere() {
-        return course.numberOf(session) == course.datesLike(session).size()
-                ? Optional.empty()
-                : offerFrom(session.start());
-    }
-
-    /** Returns the offer to book the upcoming dates, unless the member has them all. */
-    public Optional<CourseOffer> offerOfOthers() {
-        return offerFrom(page.now()).filter(offer -> !offer.isComplete());
-    }
-
-    private Optional<CourseOffer> offerFrom(Instant start) {
-        List<Slot> dates = course.datesLike(session).stream()
-                .filter(date -> !date.start().isBefore(start))
-                .toList();
-        return dates.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new CourseOffer(
-                        this, page.useCases().courseDates().check(course.resource(), dates, page.member())));
+    /** Returns the upcoming dates with this session's weekly time, as the visitor can book them. It reads the database. */
+    public CourseOffer offer() {
+        return new CourseOffer(this, page.useCases().courses().dates(course, session, page.member()));
     }
 
     public List<Slot> otherTimes() {

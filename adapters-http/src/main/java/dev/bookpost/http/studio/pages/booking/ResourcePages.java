@@ -71,10 +71,11 @@ public record ResourcePages(Pages pages) {
      * @param shown the one day that fits on a phone
      * @param direct choosing a time moves the booking without a confirmation page
      * @param held the starts of the sessions that hold a seat for the visitor
+     * @param own the times that are left out because the member who reschedules has them
      */
     public record Week(
             Page page, Resource resource, Booked moving, int minutes, LocalDate first, LocalDate shown,
-            List<FreeSlot> free, boolean direct, Set<Instant> held) {
+            List<FreeSlot> free, boolean direct, Set<Instant> held, Set<Instant> own) {
 
         /** Address of a week, of which another length or day can be asked for. */
         public String link(int length, LocalDate week) {
@@ -101,6 +102,10 @@ public record ResourcePages(Pages pages) {
         public String reason(LocalDate day) {
             if (!resource.ownRules().days().includes(day)) {
                 return page.text("resource.noSession");
+            }
+            if (own.stream().anyMatch(start -> LocalDate.ofInstant(start, zone()).equals(day))
+                    && resource.scheduledOn(day).stream().anyMatch(session -> own.contains(session.start()))) {
+                return page.text(moving.isOwn() ? "course.OWN" : "resource.own.member");
             }
             return switch (resource.rules().whyNothingIsFree(day, minutes, page.now())) {
                 case FULL -> page.text("full");
@@ -143,9 +148,11 @@ public record ResourcePages(Pages pages) {
         boolean showsFull = resource.capacity() > 1 && moving == null;
         LocalDate end = first.plusDays(7);
         Occupancy occupancy = pages.useCases().resources().occupancyOn(resource, first, end);
-        List<FreeSlot> free = showsFull
+        Set<Instant> own = moving == null ? Set.of() : pages.useCases().courses().startsNotToOffer(moving.booking(), resource);
+        List<FreeSlot> times = showsFull
                 ? occupancy.timesOn(first, end, minutes, page.now())
                 : occupancy.without(moving == null ? null : moving.booking().id()).freeOn(first, end, minutes, page.now());
+        List<FreeSlot> free = times.stream().filter(time -> !own.contains(time.slot().start())).toList();
         Set<Instant> held = page.member()
                 .filter(member -> moving == null)
                 .map(member -> pages.useCases().ownHeldSeats().in(occupancy, member.id()).keySet())
@@ -156,7 +163,7 @@ public record ResourcePages(Pages pages) {
                 .orElse(days.startingFrom(first).isBefore(end) ? days.startingFrom(first) : first);
         Booked.change(pages, ctx, moving, "resource.jte", new Week(
                 page, resource, moving, minutes, first, day == null || !days.includes(day) && day.isBefore(first) ? firstFree : day, free,
-                moving != null && page.runsDesk() && ctx.queryParam("direct") != null, held));
+                moving != null && page.runsDesk() && ctx.queryParam("direct") != null, held, own));
     }
 
     public static UUID id(Context ctx) {

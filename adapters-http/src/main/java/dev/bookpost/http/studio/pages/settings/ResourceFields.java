@@ -44,6 +44,7 @@ record ResourceFields(Form form) {
         NUMBERS.forEach(field -> values.put(field, form.has(field) ? number(form.typed(field)) : null));
         values.put("archived", form.has("archived"));
         values.put("requiresPass", form.typed("requiresPass").equals("true"));
+        values.put("course", form.typed("course").equals("true"));
         values.put("hours", form.parts("hours", OpeningHours.DAYS));
         values.put("lengths", lengths());
         values.put("closures", new ClosureFields(form).applyTo(saved.closures()));

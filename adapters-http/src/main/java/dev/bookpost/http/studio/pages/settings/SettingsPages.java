@@ -228,7 +228,7 @@ public record SettingsPages(Pages pages) {
         return new Resource(
                 null, studio, NONE, NONE, NONE, NONE, 1, 12, Approval.AUTOMATIC, Duration.ofDays(1), Duration.ofDays(1),
                 false, 0, new TimeRules(
-                studio.zone(), new OpeningHours(hours), DayRange.UNLIMITED, List.of(), List.of(60), 60, 0, 1, 30), Requirements.NONE);
+                studio.zone(), new OpeningHours(hours), DayRange.UNLIMITED, List.of(), List.of(60), 60, 0, 1, 30, false), Requirements.NONE);
     }
 
     static Form showing(Page page, Resource resource) {

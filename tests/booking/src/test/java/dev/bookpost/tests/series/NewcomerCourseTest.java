@@ -1,0 +1,148 @@
+package dev.bookpost.tests.series;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.tests.Browser;
+import dev.bookpost.tests.Client;
+import dev.bookpost.tests.booking.MovableClock;
+import dev.bookpost.tests.booking.QueuedEmails;
+import dev.bookpost.tests.booking.TestStudio;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.simplejavamail.api.email.Email;
+
+/** Someone who has no account asks for a course for two, on six Tuesdays from 9 March. */
+class NewcomerCourseTest {
+    private static final int FIRST = 8 * 24 + 18;
+    private static final int WEEK = 7 * 24;
+    private static final MovableClock CLOCK = new MovableClock();
+
+    @AutoClose
+    private static final TestStudio STUDIO = new TestStudio("newcomer_course", CLOCK, 1_000, true);
+
+    private final UUID course = STUDIO.resource("""
+            'name': 'Pottery', 'capacity': 2, 'lengths': [60], 'everyMinutes': 60, 'hours': {'tue': '18:00-19:00'},
+            'firstDay': '2027-03-09', 'lastDay': '2027-04-13', 'course': true""");
+    private final String form = "/resources/" + course + "/book?minutes=60&start=" + TestStudio.at(FIRST);
+    private final String email = TestStudio.newEmail();
+    private final Browser browser = new Browser(STUDIO.visitor);
+
+    @AfterEach
+    void emptyTheStudio() {
+        CLOCK.now = TestStudio.NOW;
+        STUDIO.db.execute("truncate resource, email_outbox, staff_subscription cascade");
+    }
+
+    private String signUp(Browser visitor, String button) {
+        return visitor.send(
+                form,
+                "who=new",
+                "name=Min-ji",
+                "email=" + email,
+                "newPassword=" + TestStudio.PASSWORD,
+                "note=Left-handed",
+                button);
+    }
+
+    private String courseButton() {
+        return "course=" + Browser.valueOf("course", new Browser(STUDIO.visitor).open(form));
+    }
+
+    private String confirm() {
+        return browser.send("/confirm?token=" + STUDIO.token(email));
+    }
+
+    private List<String> bookings() {
+        return STUDIO.column("""
+                select to_char(starts_at at time zone 'UTC', 'MM-DD ') || status || ' ' || note
+                from booking join member on member.id = member_id where email = ? order by starts_at""", email);
+    }
+
+    private List<Email> emails() {
+        return STUDIO.db
+                .fetch(
+                        "select * from email_outbox where recipient = ? and kind <> 'booking-reminder' order by seq",
+                        email)
+                .map(QueuedEmails::compose);
+    }
+
+    private void fill(int number) {
+        int hour = FIRST + (number - 1) * WEEK;
+        List.of("Ann", "Bo")
+                .forEach(
+                        name -> STUDIO.member(name).book(course, hour, hour + 1).expect(201));
+    }
+
+    @Test
+    void she_holds_one_date_also_after_a_double_tap_and_confirming_books_those_that_are_still_free() {
+        String button = courseButton();
+        assertThat(List.of(signUp(new Browser(STUDIO.visitor), button), signUp(browser, button)))
+                .allSatisfy(page -> assertThat(page)
+                        .contains("also book the dates that are available")
+                        .doesNotContain("name=\"course\""));
+        assertThat(bookings()).containsExactly("03-09 PENDING Left-handed");
+        assertThat(emails())
+                .singleElement()
+                .extracting(Email::getPlainText)
+                .asString()
+                .contains("You asked for the whole course")
+                .doesNotContain("only one of them");
+        fill(4);
+        assertThat(confirm()).contains("Your dates in this course");
+        assertThat(bookings()).hasSize(5).allMatch(booking -> booking.endsWith("CONFIRMED Left-handed"));
+        assertThat(emails())
+                .hasSize(2)
+                .last()
+                .extracting(Email::getPlainText)
+                .asString()
+                .contains("Tuesday 9 March, 18:00", "Tuesday 13 April, 18:00", "Not booked for you: Tuesday 30 March.");
+    }
+
+    @Test
+    void she_can_ask_for_the_rest_while_she_holds_a_single_date() {
+        String page = signUp(browser, "again=");
+        browser.send(form, "course=" + Browser.valueOf("course", page));
+        assertThat(bookings()).hasSize(1);
+        confirm();
+        assertThat(bookings()).hasSize(6).allMatch(booking -> booking.endsWith("CONFIRMED Left-handed"));
+    }
+
+    @Test
+    void confirming_a_single_date_books_no_other() {
+        signUp(browser, "again=");
+        assertThat(confirm()).contains("Book the other 5 dates");
+        assertThat(bookings()).containsExactly("03-09 CONFIRMED Left-handed");
+    }
+
+    @Test
+    void a_course_that_needs_approval_is_one_request_and_one_decision() {
+        Client owner = STUDIO.operator.client();
+        owner.send("PATCH", "/api/resources/" + course, "{'approval': 'manual'}")
+                .expect(200);
+        STUDIO.useCases.subscriptions().replace(STUDIO.operator.member(), List.of("APPROVAL_REQUESTS"));
+        signUp(browser, courseButton());
+        confirm();
+        assertThat(STUDIO.column("select recipient from email_outbox where kind = 'booking-to-approve'"))
+                .containsExactlyInAnyOrder("desk@studio.example", STUDIO.operator.email());
+        owner.post(browser.path().replaceFirst("(.*)\\?.*", "/api$1/approve"), "")
+                .expect(200);
+        assertThat(bookings()).hasSize(6).allMatch(booking -> booking.contains("CONFIRMED"));
+        assertThat(emails())
+                .extracting(sent -> sent.getSubject().split(":", 2)[0])
+                .containsExactly("Confirm your booking", "Course booking requested", "Course booking confirmed");
+    }
+
+    @Test
+    void nothing_is_booked_if_her_hold_has_expired() {
+        signUp(browser, courseButton());
+        String token = STUDIO.token(email);
+        CLOCK.now = CLOCK.now.plus(Duration.ofHours(1));
+        STUDIO.transactions.run(STUDIO.useCases.approvals()::expireHolds);
+        assertThat(browser.send("/confirm?token=" + token)).contains("expired", "/book?start=");
+        assertThat(bookings()).containsExactly("03-09 FAILED Left-handed");
+    }
+}
