@@ -2,6 +2,7 @@ package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.providers.Loopback;
 import dev.bookpost.smtp.outbox.OAuthTokens;
+import dev.bookpost.smtp.outbox.client.ClientSettings;
 import dev.bookpost.smtp.outbox.client.Relay;
 import dev.bookpost.smtp.outbox.client.SmtpOptions;
 import java.util.Objects;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The address, encryption and credentials of an SMTP or IMAP server. It is immutable, so each method returns a new
- * instance. Certificates are always verified, by default against those that the JVM trusts. A blank host, or a port
+ * instance. Certificates are verified, by default against those that the JVM trusts. A blank host, or a port
  * outside 1 to 65535, causes an {@link IllegalArgumentException}.
  *
  * <pre>{@code
@@ -90,6 +91,10 @@ public final class MailServer {
      */
     public MailServer ehloName(String name) {
         return new MailServer(relay, options, EmailLimits.line("ehloName", name, 255));
+    }
+
+    MailServer withClient(ClientSettings client) {
+        return new MailServer(relay, options.withClient(client), ehloName);
     }
 
     @Nullable

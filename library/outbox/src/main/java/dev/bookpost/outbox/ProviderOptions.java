@@ -112,7 +112,7 @@ final class ProviderOptions {
 
     private static SmtpOptions merge(SmtpOptions shared, MailServer server) {
         SmtpOptions own = server.options();
-        SmtpOptions withTls = own.tls() == null ? shared : shared.withTls(own.tls());
+        SmtpOptions withTls = (own.tls() == null ? shared : shared.withTls(own.tls())).withClient(own.client());
         return own.oauth() == null ? withTls : withTls.withOAuth(own.oauth());
     }
 }

@@ -31,7 +31,9 @@ record Sending(
     }
 
     void warnAboutUnencryptedLogins() {
-        if (providers.server() != null && providers.gateway() == null) {
+        if (providers.server() != null
+                && providers.gateway() == null
+                && !providers.options().client().triesStartTls()) {
             MailServer.warnAboutUnencryptedLogin(providers.server());
         }
         providers

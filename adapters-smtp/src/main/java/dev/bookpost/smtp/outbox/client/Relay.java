@@ -28,7 +28,7 @@ public record Relay(String host, int port, Security security, String user, Strin
     }
 
     /** Tries one address after another. Each gets its share of the time, and one is left for what follows. */
-    SmtpSocket connect(long endNanos) throws IOException {
+    SmtpSocket connect(long endNanos, String localAddress) throws IOException {
         InetAddress[] addresses = lookUp(endNanos);
         long share = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime()) / (addresses.length + 1);
         IOException failure = null;
@@ -37,10 +37,14 @@ public record Relay(String host, int port, Security security, String user, Strin
             InetAddress named = InetAddress.getByAddress(host, address.getAddress());
             SmtpSocket socket = new SmtpSocket();
             try {
+                if (localAddress != null) {
+                    socket.bind(new InetSocketAddress(InetAddress.getByName(localAddress), 0));
+                }
                 socket.connect(new InetSocketAddress(named, port), (int) Math.max(share, 1));
                 socket.setTcpNoDelay(true); // else each mail of more than 8 kB waits 40 ms for an acknowledgement
                 return socket;
             } catch (IOException e) {
+                socket.close();
                 failure = e;
             }
         }

@@ -32,6 +32,7 @@ final class SmtpConnection extends SMTPTransport {
     private String returnPath;
     private EmailAddress sender;
     private final SmtpSocket socket; // under any encryption
+    private final boolean announcesUtf8;
     private final LongSupplier nanoTime;
     private final Runnable onLogin;
     private MessageStream messageStream;
@@ -53,9 +54,10 @@ final class SmtpConnection extends SMTPTransport {
     private int messages;
     private SizeLimit sizeLimit;
 
-    SmtpConnection(Session session, Relay relay, EmailAddress sender, SmtpSocket socket, LongSupplier nanoTime,
-            Runnable onLogin) {
+    SmtpConnection(Session session, Relay relay, EmailAddress sender, SmtpSocket socket, boolean announcesUtf8,
+            LongSupplier nanoTime, Runnable onLogin) {
         super(session, null);
+        this.announcesUtf8 = announcesUtf8;
         this.onLogin = onLogin;
         this.nanoTime = nanoTime;
         this.relay = relay;
@@ -267,10 +269,11 @@ final class SmtpConnection extends SMTPTransport {
         String verb = command.split(" ", 2)[0];
         Stage next = switch (verb) {
             case "EHLO", "STARTTLS", "AUTH", "MAIL", "RCPT", "DATA" -> Stage.valueOf(verb);
+            case "HELO" -> Stage.EHLO;
             case "." -> Stage.DOT;
             default -> stage; // such as RSET after a failure
         };
-        answersStage = next != stage;
+        answersStage = next != stage || (stage == Stage.AUTH && code == 334); // NTLM and SASL take several lines
         encrypts |= next == Stage.STARTTLS;
         if (answersStage) {
             stageStart = nanoTime.getAsLong();
@@ -282,12 +285,14 @@ final class SmtpConnection extends SMTPTransport {
         }
         awaitsReply = answersStage;
         inStep = false; // until there is an answer
+        // The mail client's own setting for this would also change how it decodes replies.
+        String line = verb.equals("MAIL") && announcesUtf8 && supportsExtension("SMTPUTF8") ? command + " SMTPUTF8" : command;
         if (command.equals(".")) {
             endMessage();
         } else if (group != null) {
-            group.send(command, code);
+            group.send(line, code);
         } else {
-            super.sendCommand(command);
+            super.sendCommand(line);
         }
     }
 

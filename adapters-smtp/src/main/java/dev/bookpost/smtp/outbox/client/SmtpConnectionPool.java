@@ -26,6 +26,7 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -63,6 +64,7 @@ final class SmtpConnectionPool implements AutoCloseable {
     private final Deque<SmtpConnection> idle = new ConcurrentLinkedDeque<>();
     private final Map<SmtpConnection, Send> busy = new ConcurrentHashMap<>();
     private final AtomicInteger callers = new AtomicInteger();
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private boolean isWatched;
     private volatile boolean closed;
 
@@ -95,6 +97,7 @@ final class SmtpConnectionPool implements AutoCloseable {
         properties.setProperty(
                 "mail.smtp.starttls.required", String.valueOf(relay.security() == Relay.Security.STARTTLS));
         properties.put("mail.smtp.ssl.socketFactory", new SmtpSocket.TlsFactory(options.tls()));
+        options.client().applyTo(properties);
         if (options.oauth() != null) {
             properties.setProperty("mail.smtp.auth.mechanisms", "XOAUTH2");
         }
@@ -183,9 +186,22 @@ final class SmtpConnectionPool implements AutoCloseable {
 
     private SmtpConnection connect(Relay account, long deadline, Runnable onLogin) throws IOException {
         try {
-            return new SmtpConnection(session, account, sender, relay.connect(deadline), nanoTime, onLogin);
+            SmtpSocket socket = relay.connect(deadline, options.client().localAddress());
+            return new SmtpConnection(
+                    session, account, sender, socket, options.client().announcesUtf8(), nanoTime, () -> {
+                        warnIfUnprotected(socket);
+                        onLogin.run();
+                    });
         } catch (LinkageError e) {
             throw new IncompatibleLibraryError(e);
+        }
+    }
+
+    private void warnIfUnprotected(SmtpSocket socket) {
+        if (options.client().triesStartTls() && !socket.isEncrypted() && !hasWarned.getAndSet(true)) {
+            log.warn(
+                    "The login to {} is unencrypted, because that server does not offer STARTTLS. Others on the network can read it",
+                    relay);
         }
     }
 

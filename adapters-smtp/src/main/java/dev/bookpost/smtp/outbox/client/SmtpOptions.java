@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param pipelining whether MAIL, RCPT and DATA are sent together, if the server offers that
  * @param combinedRecipients whether the emails of one message share a transaction. A provider whose events are matched
  *     never gets one
+ * @param client the application's own settings for its server
  */
 @NullMarked
 public record SmtpOptions(
@@ -31,11 +32,12 @@ public record SmtpOptions(
         @Nullable OAuthTokens oauth,
         List<DkimKey> dkimKeys,
         boolean pipelining,
-        boolean combinedRecipients) {
+        boolean combinedRecipients,
+        ClientSettings client) {
 
     /** Waits ten minutes for the final reply, as RFC 5321 recommends in section 4.5.3.2.6. */
-    public static final SmtpOptions DEFAULT =
-            new SmtpOptions(Duration.ofMinutes(10), null, null, null, null, List.of(), true, false);
+    public static final SmtpOptions DEFAULT = new SmtpOptions(
+            Duration.ofMinutes(10), null, null, null, null, List.of(), true, false, ClientSettings.DEFAULT);
 
     public MessageOptions messages() {
         return new MessageOptions(replyTo, dkimKeys);
@@ -43,41 +45,46 @@ public record SmtpOptions(
 
     public SmtpOptions withFinalReplyTimeout(Duration finalReplyTimeout) {
         return new SmtpOptions(
-                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients, client);
     }
 
     public SmtpOptions withEnvelopeFrom(@Nullable EmailAddress envelopeFrom) {
         return new SmtpOptions(
-                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients, client);
     }
 
     public SmtpOptions withReplyTo(@Nullable EmailAddress replyTo) {
         return new SmtpOptions(
-                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients, client);
     }
 
     public SmtpOptions withTls(@Nullable SSLContext tls) {
         return new SmtpOptions(
-                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients, client);
     }
 
     public SmtpOptions withOAuth(@Nullable OAuthTokens oauth) {
         return new SmtpOptions(
-                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients, client);
     }
 
     public SmtpOptions withDkimKeys(List<DkimKey> dkimKeys) {
         return new SmtpOptions(
-                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients, client);
     }
 
     public SmtpOptions withPipelining(boolean pipelining) {
         return new SmtpOptions(
-                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients, client);
     }
 
     public SmtpOptions withCombinedRecipients(boolean combinedRecipients) {
         return new SmtpOptions(
-                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients);
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients, client);
+    }
+
+    public SmtpOptions withClient(ClientSettings client) {
+        return new SmtpOptions(
+                finalReplyTimeout, envelopeFrom, replyTo, tls, oauth, dkimKeys, pipelining, combinedRecipients, client);
     }
 }

@@ -41,7 +41,7 @@ public final class SmtpProviders {
             SmtpOptions options,
             UnaryOperator<SmtpProvider> settings) {
         return new SmtpMailGateway(
-                relay(url), sender, composer, deadline, withoutOAuth(options), settings.apply(providerOf(url)));
+                relay(url), sender, composer, deadline, forUrl(options), settings.apply(providerOf(url)));
     }
 
     /** Sends a test email through the server of an SMTP URL. */
@@ -53,7 +53,7 @@ public final class SmtpProviders {
             UnaryOperator<SmtpProvider> settings,
             EmailAddress recipient,
             Locale language) {
-        return new SmtpRelayCheck(relay(url), sender, deadline, withoutOAuth(options))
+        return new SmtpRelayCheck(relay(url), sender, deadline, forUrl(options))
                 .run(recipient, settings.apply(providerOf(url)), language);
     }
 
@@ -67,8 +67,8 @@ public final class SmtpProviders {
                 url.provider(), url.configurationSet().or(url::stream).orElse(null));
     }
 
-    /** The tokens belong to the server of the SMTP settings, and must not be shown to a fallback. */
-    private static SmtpOptions withoutOAuth(SmtpOptions options) {
-        return options.withOAuth(null);
+    /** The tokens and the client's settings belong to the server of the SMTP settings, and must not reach a fallback. */
+    private static SmtpOptions forUrl(SmtpOptions options) {
+        return options.withOAuth(null).withClient(ClientSettings.DEFAULT);
     }
 }

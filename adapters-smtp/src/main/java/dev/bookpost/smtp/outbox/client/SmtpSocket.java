@@ -17,9 +17,13 @@ final class SmtpSocket extends Socket {
 
     private @Nullable Socket encrypted;
 
+    boolean isEncrypted() {
+        return encrypted != null;
+    }
+
     /** Returns the stream that the mail client also writes to. It fails rather than bypass the configured TLS. */
     OutputStream applicationOutput(Relay.Security security) throws IOException {
-        return security == Relay.Security.NONE
+        return security == Relay.Security.NONE && !isEncrypted()
                 ? getOutputStream()
                 : requireNonNull(encrypted, "The connection is not encrypted").getOutputStream();
     }

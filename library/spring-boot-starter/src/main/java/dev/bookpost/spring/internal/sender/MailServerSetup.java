@@ -8,6 +8,7 @@ import dev.bookpost.spring.internal.config.OutboxSetupException;
 import dev.bookpost.spring.internal.config.SendingProperties;
 import dev.bookpost.spring.internal.config.SpringMailProperties;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -63,6 +64,7 @@ public final class MailServerSetup {
 
     /** With both, it would be unclear which of them sends. A sender bean or a profile that turns on capture is no conflict. */
     public void refuseServerBesideUrl(OutboxProperties outbox, ListableBeanFactory beans) {
+        refuseBypassedProxy(outbox, beans);
         if (hasSource(beans) && StringUtils.hasText(outbox.url()) && !outbox.capturesAll()) {
             throw new OutboxSetupException(
                     "bookpost.outbox.url is set, and there is also a MailServerSource bean.",
@@ -72,6 +74,16 @@ public final class MailServerSetup {
             throw new OutboxSetupException(
                     "bookpost.outbox.url is set, and so is a mail server, in spring.mail.host.",
                     "Remove one of them, or set it to an empty value. To keep the mail server as the fallback, put it in bookpost.outbox.fallback-url.");
+        }
+    }
+
+    /** A URL or a source takes the place of the sender's settings, but the application's network may still require their proxy. */
+    private void refuseBypassedProxy(OutboxProperties outbox, ListableBeanFactory beans) {
+        boolean hasSmtpUrl = Stream.of(outbox.url(), outbox.fallbackUrl())
+                .anyMatch(url -> url != null && url.strip().regionMatches(true, 0, "smtp", 0, "smtp".length()));
+        if (!outbox.capturesAll() && (hasSmtpUrl || hasSource(beans))) {
+            settings.requireNoProxy();
+            ofProperties.requireNoProxy();
         }
     }
 

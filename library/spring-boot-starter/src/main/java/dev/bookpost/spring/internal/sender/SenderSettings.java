@@ -4,12 +4,17 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.providers.Loopback;
+import dev.bookpost.outbox.JakartaMailServers;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.smtp.outbox.OAuthTokens;
+import dev.bookpost.smtp.outbox.client.AnyCertificate;
+import dev.bookpost.smtp.outbox.client.ClientSettings;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
 import jakarta.mail.PasswordAuthentication;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
@@ -25,8 +30,8 @@ import org.springframework.util.StringUtils;
 /**
  * Reads the settings of a {@link JavaMailSenderImpl} as Jakarta Mail would.
  *
- * <p>Startup fails if the sender sets a proxy, a custom socket factory class, a host name verifier, cipher
- * suites, or only {@code TLSv1.3}.
+ * <p>A property that decides how to connect or sign in is honoured, or is {@link #UNSUPPORTED} and stops the start. The outbox has its
+ * own deadlines in place of the timeouts.
  */
 @NullMarked
 final class SenderSettings {
@@ -37,18 +42,35 @@ final class SenderSettings {
     private static final String DEFAULT_TLS_FACTORY = "javax.net.ssl.SSLSocketFactory";
 
     /** Ignoring one of these would change the route to the server, or weaken the encryption. */
-    private static final List<String> UNSUPPORTED = List.of(
-            "proxy.host",
-            "socks.host",
-            "socketFactory",
-            "ssl.socketFactory.class",
-            "ssl.ciphersuites",
-            "ssl.hostnameverifier",
-            "ssl.hostnameverifier.class");
+    private static final List<String> UNSUPPORTED =
+            List.of("socketFactory", "ssl.socketFactory.class", "ssl.hostnameverifier", "ssl.hostnameverifier.class");
+
+    private static final List<String> PROXIES = List.of("proxy.host", "socks.host");
+
+    /** The outbox's mail client is Jakarta Mail's too, and applies these by itself. */
+    private static final List<String> OF_CONNECTION =
+            List.of("ehlo", "ssl.protocols", "ssl.ciphersuites", "ssl.checkserveridentity");
+
+    /** The same for a login with a password. */
+    private static final List<String> OF_LOGIN = List.of(
+            "auth.mechanisms",
+            "auth.login.disable",
+            "auth.plain.disable",
+            "auth.digest-md5.disable",
+            "auth.ntlm.disable",
+            "auth.xoauth2.disable",
+            "auth.ntlm.domain",
+            "auth.ntlm.flags",
+            "auth.ntlm.v2",
+            "sasl.enable",
+            "sasl.mechanisms",
+            "sasl.authorizationid",
+            "sasl.realm",
+            "saslrealm",
+            "sasl.usecanonicalhostname");
 
     /** The mail server would notice that these are missing, but emails can be sent without them. */
-    private static final List<String> IGNORED =
-            List.of("localaddress", "dsn.notify", "dsn.ret", "submitter", "mailextension");
+    private static final List<String> IGNORED = List.of("dsn.notify", "dsn.ret", "submitter", "mailextension");
 
     private enum Encryption {
         NONE,
@@ -95,6 +117,9 @@ final class SenderSettings {
     }
 
     private Optional<PasswordAuthentication> login() {
+        if (isOff("ehlo")) {
+            return Optional.empty(); // a server offers AUTH only in its reply to EHLO
+        }
         String password = sender.getPassword();
         if (StringUtils.hasLength(password)) {
             return user().map(name -> new PasswordAuthentication(name, password));
@@ -163,26 +188,52 @@ final class SenderSettings {
                     .orElse(server);
             if (value("ssl.socketFactory") instanceof SSLSocketFactory factory) {
                 server = server.socketFactory(factory);
-            } else if (Loopback.matches(host) && isTrusted(host)) {
-                server = server.trusting(LoopbackTrust.context());
-            } else if (encryption != Encryption.NONE && property("ssl.trust").isPresent()) {
-                log.warn(
-                        "mail.{}.ssl.trust is ignored: the outbox verifies the certificate of {}. If it is self-signed, trust it with spring.mail.ssl.bundle",
-                        protocol,
-                        host);
+            } else if (isTrusted(host)) {
+                server = server.trusting(AnyCertificate.context());
             }
-            if (oauth != null) {
-                return server.oauth(
-                        user().orElseThrow(() -> new OutboxSetupException(
-                                "bookpost.outbox.oauth is set, but the mail server has no user name.",
-                                "Set spring.mail.username to the mailbox that sends.")),
-                        oauth);
-            }
-            Optional<PasswordAuthentication> login = login();
-            return login.isEmpty()
-                    ? server
-                    : server.login(login.get().getUserName(), login.get().getPassword());
+            Optional<PasswordAuthentication> login = oauth == null ? login() : Optional.empty();
+            boolean triesStartTls = (oauth != null || login.isPresent())
+                    && encryption == Encryption.NONE
+                    && mayTryStartTls(host, other);
+            return withLogin(JakartaMailServers.with(server, client(triesStartTls, login.isPresent())), login, oauth);
         });
+    }
+
+    private MailServer withLogin(
+            MailServer server, Optional<PasswordAuthentication> login, @Nullable OAuthTokens oauth) {
+        if (oauth != null) {
+            return server.oauth(
+                    user().orElseThrow(() -> new OutboxSetupException(
+                            "bookpost.outbox.oauth is set, but the mail server has no user name.",
+                            "Set spring.mail.username to the mailbox that sends.")),
+                    oauth);
+        }
+        return login.isEmpty()
+                ? server
+                : server.login(login.get().getUserName(), login.get().getPassword());
+    }
+
+    private boolean mayTryStartTls(String host, SenderSettings other) {
+        return !Loopback.matches(host)
+                && !isOff("starttls.enable")
+                && !(other.host().equals(host()) && other.isOff("starttls.enable"));
+    }
+
+    private ClientSettings client(boolean triesStartTls, boolean hasPassword) {
+        Map<String, String> passedOn = new HashMap<>();
+        Stream.concat(OF_CONNECTION.stream(), hasPassword ? OF_LOGIN.stream() : Stream.empty())
+                .forEach(name ->
+                        property(name).filter(StringUtils::hasText).ifPresent(value -> passedOn.put(name, value)));
+        return new ClientSettings(
+                Map.copyOf(passedOn),
+                triesStartTls,
+                Boolean.parseBoolean(String.valueOf(valueOfKey("mail.mime.allowutf8"))),
+                property("localaddress").filter(StringUtils::hasText).orElse(null));
+    }
+
+    /** Throws if the application reaches mail servers through a proxy, which the outbox would bypass. */
+    void requireNoProxy() {
+        PROXIES.forEach(name -> require(property(name).orElse("").isEmpty(), key(name)));
     }
 
     private boolean isTrusted(String host) {
@@ -195,7 +246,11 @@ final class SenderSettings {
         require(protocol.equals("smtp") || protocol.equals("smtps"), "mail.transport.protocol");
         UNSUPPORTED.forEach(name -> require(property(name).orElse("").isEmpty(), key(name)));
         require(property("socketFactory.class").isEmpty() || usesTlsFactory(), key("socketFactory.class"));
-        require(!property("ssl.protocols").equals(Optional.of("TLSv1.3")), key("ssl.protocols"));
+        require(
+                property("localport").orElse("").matches("0*"),
+                key("localport")); // several connections cannot share one
+        require(property("class").orElse("").matches("|.*\\.mail\\.smtp\\.SMTP(SSL)?Transport"), key("class"));
+        requireNoProxy();
     }
 
     private static void require(boolean isSupported, String property) {
@@ -210,14 +265,22 @@ final class SenderSettings {
         return property(name).map(Boolean::parseBoolean).orElse(false);
     }
 
+    private boolean isOff(String name) {
+        return property(name).filter("false"::equalsIgnoreCase).isPresent();
+    }
+
     private Optional<String> property(String name) {
         return Optional.ofNullable(value(name)).map(value -> value.toString().strip());
     }
 
-    /** Jakarta Mail also accepts numbers, booleans and factories as values. */
     private @Nullable Object value(String name) {
-        Object value = properties.get(key(name));
-        return value == null ? properties.getProperty(key(name)) : value;
+        return valueOfKey(key(name));
+    }
+
+    /** Jakarta Mail also accepts numbers, booleans and factories as values. */
+    private @Nullable Object valueOfKey(String key) {
+        Object value = properties.get(key);
+        return value == null ? properties.getProperty(key) : value;
     }
 
     private String key(String name) {

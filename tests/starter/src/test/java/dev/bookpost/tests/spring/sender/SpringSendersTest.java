@@ -216,7 +216,7 @@ public class SpringSendersTest extends SpringHost {
                 bean("own", new FinalMethod()),
                 bean("own", subclass),
                 bean("own", decorate(new ApiSender(), new ArrayList<>())),
-                bean("own", sender(provider, "mail.smtp.proxy.host=127.0.0.1")),
+                bean("own", sender(provider, "mail.smtp.ssl.hostnameverifier.class=legacy")),
                 beans -> beans.registerBean(MailConfiguration.class),
                 beans -> beans.registerBean(
                         "own", JavaMailSender.class, ApiSender::new, bean -> bean.setScope("prototype")),
@@ -288,19 +288,6 @@ public class SpringSendersTest extends SpringHost {
                 .send(message(ANN));
 
         assertThat(context.getBean(MailOutbox.class).sendDue()).isEqualTo(sent);
-    }
-
-    @Test
-    void trusting_another_machine_is_ignored_with_a_warning() {
-        try (LogRecorder log = new LogRecorder("dev.bookpost.spring")) {
-            start(
-                    "bookpost.outbox.dispatch=false",
-                    "spring.mail.host=smtp.example",
-                    "spring.mail.properties.mail.smtp.ssl.enable=true",
-                    "spring.mail.properties.mail.smtp.ssl.trust=*");
-
-            assertThat(log.messages()).anyMatch(line -> line.contains("ssl.trust is ignored"));
-        }
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.bookpost.spring.internal.sender;
+package dev.bookpost.smtp.outbox.client;
 
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -9,16 +9,17 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.NullMarked;
 
-/** Accepts any certificate under any name. It is only for a server on this machine, such as a test's. */
+/** Accepts any certificate under any name. It is for a server that the application trusts by name, or that would otherwise get no encryption. */
 @NullMarked
-final class LoopbackTrust extends X509ExtendedTrustManager {
+public final class AnyCertificate extends X509ExtendedTrustManager {
 
-    private LoopbackTrust() {}
+    private AnyCertificate() {}
 
-    static SSLContext context() {
+    /** Returns a TLS context that verifies nothing. */
+    public static SSLContext context() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new LoopbackTrust()}, null);
+            context.init(null, new TrustManager[] {new AnyCertificate()}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("This JVM does not support TLS", e);
