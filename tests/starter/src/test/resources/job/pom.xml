@@ -28,6 +28,19 @@
       </dependencies>
     </profile>
     <profile>
+      <id>jpa</id>
+      <dependencies>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-data-jpa</artifactId></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>mysql</id>
+      <dependencies>
+        <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId></dependency>
+        <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId></dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>simple-java-mail-9</id>
       <dependencies>
         <dependency><groupId>org.simplejavamail</groupId><artifactId>simple-java-mail</artifactId><version>9.3.10</version></dependency>

@@ -19,5 +19,7 @@ public enum Reason {
     /** An operator discarded it. If it is dead, it is over the limit per recipient that an operator has set. */
     OPERATOR,
     /** It was dead for so long that its contents had to go. */
-    TOO_OLD
+    TOO_OLD,
+    /** The transaction that caused it rolled back. That is no loss, and the email stays only in case it was meant to be sent. */
+    ROLLED_BACK
 }

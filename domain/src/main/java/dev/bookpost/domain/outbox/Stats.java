@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The size of the queue, and the state of sending.
  *
+ * @param dead leaves out those that are dead as {@link Reason#ROLLED_BACK}
  * @param oldestDueSeconds how long the oldest due email has been waiting, unless it waits for an earlier one of its group
  * @param relay the worst state that a dispatcher reports
  * @param pausedSince null unless sending is paused

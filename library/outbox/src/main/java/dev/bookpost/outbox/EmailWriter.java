@@ -1,8 +1,10 @@
 package dev.bookpost.outbox;
 
+import dev.bookpost.application.outbox.provisional.ProvisionalMessage;
 import dev.bookpost.domain.outbox.contents.AddedEmail;
 import dev.bookpost.domain.outbox.contents.EncodedEmail;
 import dev.bookpost.domain.outbox.contents.KeptSubjects;
+import dev.bookpost.domain.outbox.contents.NewMessage;
 import dev.bookpost.domain.outbox.contents.SiblingEmails;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.persistence.jdbc.SessionProbe;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +43,30 @@ final class EmailWriter {
 
     /** Returns the id of the first sibling. */
     UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException {
+        return add(connection, email, email.submissions(), false).id();
+    }
+
+    /** Stores the siblings without taking their deduplication keys. */
+    ProvisionalMessage enqueueProvisional(Connection connection, OutgoingEmail email) throws SQLException {
         List<Submission> submissions = email.submissions();
+        AddedEmail added = add(
+                connection,
+                email,
+                submissions.stream().map(Submission::withKeyPending).toList(),
+                true);
+        NewMessage first = submissions.getFirst().message();
+        return new ProvisionalMessage(
+                Stream.concat(Stream.of(added.id()), added.siblings().stream()).toList(),
+                submissions.stream()
+                        .flatMap(each -> Stream.ofNullable(each.message().dedupKey()))
+                        .toList(),
+                first.dueAt(),
+                first.expiresAt());
+    }
+
+    private AddedEmail add(
+            Connection connection, OutgoingEmail email, List<Submission> submissions, boolean needsAllIds)
+            throws SQLException {
         if (!new SessionProbe(connection).isInTransaction()) {
             throw new IllegalStateException(
                     "The connection is in auto-commit mode, so the email would be sent even if your"
@@ -50,13 +76,18 @@ final class EmailWriter {
         submissions.forEach(manySiblings::onEnqueue);
         OutboxTracing tracing = wiring.tracing();
         return tracing == null
-                ? add(connection, email, submissions, Map.of())
+                ? add(connection, email, submissions, needsAllIds, Map.of())
                 : tracing.enqueue(
-                        submissions.getFirst().message().kind(), trace -> add(connection, email, submissions, trace));
+                        submissions.getFirst().message().kind(),
+                        trace -> add(connection, email, submissions, needsAllIds, trace));
     }
 
-    private UUID add(
-            Connection connection, OutgoingEmail email, List<Submission> submissions, Map<String, String> trace)
+    private AddedEmail add(
+            Connection connection,
+            OutgoingEmail email,
+            List<Submission> submissions,
+            boolean needsAllIds,
+            Map<String, String> trace)
             throws SQLException {
         List<EncodedEmail> encoded =
                 submissions.stream().map(each -> encoder.encode(each, trace)).toList();
@@ -65,14 +96,14 @@ final class EmailWriter {
                 keepsSubjects && !submissions.getFirst().envelope().sensitive();
         SiblingEmails siblings = new SiblingEmails(encoded, keepsSubject ? subjectOf(first) : null);
         Optional<MimeMessage> original = email.messageAwaitingId();
-        if (original.isEmpty()) {
-            return store.add(connection, siblings);
+        if (original.isEmpty() && !needsAllIds) {
+            return AddedEmail.of(store.add(connection, siblings), Optional.empty());
         }
         MessageIds ids = new MessageIds(wiring.sending());
         AddedEmail added = store.addReturningCode(
                 connection, siblings, ids.sharedId(first, submissions.getFirst().envelope()));
-        ids.writeTo(original.get(), first, added);
-        return added.id();
+        original.ifPresent(message -> ids.writeTo(message, first, added));
+        return added;
     }
 
     private @Nullable String subjectOf(EncodedEmail email) {

@@ -2,7 +2,6 @@ package dev.bookpost.outbox;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -19,9 +18,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class FirstEnqueue {
-    /** An enqueue that returns the email's id. */
-    interface Work {
-        UUID run() throws SQLException;
+    /** An enqueue. */
+    interface Work<T> {
+        T run() throws SQLException;
     }
 
     private final AtomicBoolean hasBegun = new AtomicBoolean();
@@ -33,7 +32,7 @@ final class FirstEnqueue {
         this.longestWait = longestWait;
     }
 
-    UUID run(Work work) throws SQLException {
+    <T> T run(Work<T> work) throws SQLException {
         if (ended.isDone() || !Thread.currentThread().isVirtual()) {
             return work.run();
         }

@@ -11,6 +11,7 @@ import dev.bookpost.application.outbox.bounces.RecordBounceUseCase;
 import dev.bookpost.application.outbox.dispatch.DispatchObserver;
 import dev.bookpost.application.outbox.operations.Operations;
 import dev.bookpost.application.outbox.operations.Operator;
+import dev.bookpost.application.outbox.provisional.ProvisionalEmails;
 import dev.bookpost.application.outbox.runtime.OutboxAdapters;
 import dev.bookpost.application.outbox.runtime.OutboxOptions;
 import dev.bookpost.application.outbox.runtime.OutboxRuntime;
@@ -85,9 +86,10 @@ public final class JdbcMailOutbox implements MailOutbox {
     private final DispatchObserver observer;
     private final ReceiveEventsUseCase events;
     private final Listeners listeners;
-    private final EmailWriter writer;
+    final EmailWriter writer;
+    final ProvisionalEmails provisional;
     private final Running running = new Running();
-    private final FirstEnqueue firstEnqueue = new FirstEnqueue(Duration.ofSeconds(5));
+    final FirstEnqueue firstEnqueue = new FirstEnqueue(Duration.ofSeconds(5));
 
     JdbcMailOutbox(OutboxOptions options, OutboxDatabase.Opened database, LibraryWiring wiring) {
         this.options = options;
@@ -100,6 +102,7 @@ public final class JdbcMailOutbox implements MailOutbox {
         providers = MissingDependencies.explaining(() -> wiring.providers(options, store));
         runtime = new OutboxRuntime(options, store, clock);
         writer = new EmailWriter(store, wiring, options.keepsSubjects());
+        provisional = new ProvisionalEmails(store, clock, runtime::wakeUp, runtime::onRollback);
         listeners = new Listeners(wiring.listeners(), store);
         recordBounce = new RecordBounceUseCase(
                 store.bounces(),
@@ -233,7 +236,8 @@ public final class JdbcMailOutbox implements MailOutbox {
      * so call it again if it throws.
      *
      * @param reason why they died, or null for any. {@link Reason#NO_SUCH_ADDRESS} also lifts their suppressions.
-     *     Emails over {@link MailOutboxBuilder#maxPerRecipient} are skipped unless it is {@link Reason#OPERATOR}
+     *     Emails over {@link MailOutboxBuilder#maxPerRecipient} are skipped unless it is {@link Reason#OPERATOR}, and
+     *     those that were rolled back unless it is {@link Reason#ROLLED_BACK}
      * @param dryRun whether only to count them
      */
     public BulkResult requeueAll(EmailFilter filter, @Nullable Reason reason, boolean dryRun) {
@@ -314,6 +318,7 @@ public final class JdbcMailOutbox implements MailOutbox {
      * {@link #close} logs that number after finishing them. If this process knows of no due email, it waits only a second for the database.
      */
     public void drain(Duration timeout) {
+        provisional.flush();
         runtime.drain(isRunning() ? timeout : Duration.ZERO);
     }
 
@@ -468,6 +473,7 @@ public final class JdbcMailOutbox implements MailOutbox {
 
     @Override
     public int sendDue() {
+        provisional.flush();
         try (Running once = new Running()) {
             return translating(() -> runtime.sendDue(
                     MissingDependencies.explaining(() -> providers.open(once)), observer, StoredTraces::idOf));
@@ -476,6 +482,7 @@ public final class JdbcMailOutbox implements MailOutbox {
 
     @Override
     public synchronized void close() {
+        provisional.close();
         running.close();
         listeners.flush();
     }

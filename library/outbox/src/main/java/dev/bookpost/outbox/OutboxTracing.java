@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.domain.outbox.contents.AddedEmail;
 import dev.bookpost.domain.outbox.providers.ForwardingGateway;
 import dev.bookpost.smtp.outbox.payload.StoredTraces;
 import io.micrometer.observation.Observation;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -50,19 +50,19 @@ public final class OutboxTracing {
 
     /** Stores emails, given the headers that continue the trace, and returns the id of the first. */
     interface Enqueue {
-        UUID run(Map<String, String> trace) throws SQLException;
+        AddedEmail run(Map<String, String> trace) throws SQLException;
     }
 
-    UUID enqueue(String kind, Enqueue enqueue) throws SQLException {
+    AddedEmail enqueue(String kind, Enqueue enqueue) throws SQLException {
         Map<String, String> trace = new LinkedHashMap<>();
         SenderContext<Map<String, String>> context =
                 new SenderContext<>((carrier, key, value) -> add(trace, key, value), Kind.PRODUCER);
         context.setCarrier(trace);
         Observation observation = observation("enqueue", context, kind);
         return observation.observeChecked(() -> {
-            UUID id = enqueue.run(trace);
-            observation.highCardinalityKeyValue("email.id", id.toString());
-            return id;
+            AddedEmail added = enqueue.run(trace);
+            observation.highCardinalityKeyValue("email.id", added.id().toString());
+            return added;
         });
     }
 

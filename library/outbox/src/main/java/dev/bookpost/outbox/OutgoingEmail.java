@@ -371,7 +371,8 @@ public final class OutgoingEmail {
                         retriesRefused,
                         sensitive,
                         contentKey,
-                        Map.of()),
+                        Map.of(),
+                        null),
                 contentKey);
     }
 }

@@ -13,4 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record Submission(
-        NewMessage message, Envelope envelope, @Nullable UUID contentKey) {}
+        NewMessage message, Envelope envelope, @Nullable UUID contentKey) {
+
+    /** Moves its deduplication key, if any, to the envelope, where it waits until the email comes due. */
+    Submission withKeyPending() {
+        String key = message.dedupKey();
+        return key == null ? this : new Submission(message.withoutDedupKey(), envelope.withPendingKey(key), contentKey);
+    }
+}

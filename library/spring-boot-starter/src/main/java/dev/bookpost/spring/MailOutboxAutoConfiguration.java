@@ -32,6 +32,7 @@ import io.micrometer.observation.ObservationRegistry;
 import jakarta.mail.MessagingException;
 import java.sql.SQLException;
 import java.time.InstantSource;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ObjectProvider;
@@ -114,9 +115,9 @@ public class MailOutboxAutoConfiguration {
     }
 
     @Bean
-    static AsyncMailPostProcessor bookpostAsyncMailPostProcessor(
-            ConfigurableListableBeanFactory beans, Environment environment) {
-        return new AsyncMailPostProcessor(beans, OutboxProperties.of(environment), TransactionalOutbox.class);
+    static AsyncMailPostProcessor bookpostAsyncMailPostProcessor(ConfigurableListableBeanFactory beans) {
+        return new AsyncMailPostProcessor(
+                () -> Optional.ofNullable((OutboxConnections) beans.getSingleton(OutboxActivation.CONNECTIONS)));
     }
 
     /** Lazy, because an application that declares both outbox beans may have no primary data source. */

@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.resend.ResendRepository;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.domain.outbox.store.OutboxTransactions;
+import dev.bookpost.domain.outbox.store.ProvisionalRepository;
 import dev.bookpost.domain.outbox.store.RecipientTally;
 import dev.bookpost.domain.outbox.store.WaitRepository;
 import java.time.Duration;
@@ -301,6 +302,11 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
     @Override
     public DeliveryRepository deliveries() {
         return deliveries;
+    }
+
+    @Override
+    public ProvisionalRepository provisional() {
+        throw new UnsupportedOperationException("An outbox in memory has no provisional emails");
     }
 
     @Override

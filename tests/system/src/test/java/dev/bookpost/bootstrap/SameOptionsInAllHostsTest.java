@@ -112,7 +112,7 @@ class SameOptionsInAllHostsTest {
     /** These fit the outbox into a Spring application. */
     private static final String ONLY_IN_SPRING =
             "enabled|dispatch|migrate|migration-script|data-source|spare-connections"
-                    + "|shutdown-wait|mail-sender|mail-sender-bean|async-after-commit|async-beans|expire-after|tracing|webhooks|console\\..*";
+                    + "|shutdown-wait|mail-sender|mail-sender-bean|expire-after|tracing|webhooks|console\\..*";
 
     private static void assertSameAsColumn(int column, Stream<String> names, String exceptions) {
         assertThat(names.filter(name -> !name.matches(exceptions)).distinct())

@@ -54,27 +54,21 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
         return new CallerWrites(db, keptSubject);
     }
 
-    /** Chooses the id and the secret of a new row. */
-    static TrackingCode newCode(EncodedEmail email) {
-        return new TrackingCode(RowIds.next(email.contentKey()), UUID.randomUUID());
+    /** Chooses the id and the secret of each new row. */
+    static List<TrackingCode> newCodes(List<EncodedEmail> emails) {
+        return emails.stream()
+                .map(email -> new TrackingCode(RowIds.next(email.contentKey()), UUID.randomUUID()))
+                .toList();
     }
 
-    UUID add(EncodedEmail email) {
-        return add(newCode(email), email);
-    }
-
-    UUID addSiblings(List<EncodedEmail> siblings) {
-        return addSiblings(newCode(siblings.getFirst()), siblings);
-    }
-
-    /** Returns the id in the first sibling's code or, if that sibling is a duplicate, the id of its original. */
-    UUID addSiblings(TrackingCode firstCode, List<EncodedEmail> siblings) {
+    /** Takes a code for each sibling. Returns the id in the first or, if that sibling is a duplicate, the id of its original. */
+    UUID addSiblings(List<TrackingCode> codes, List<EncodedEmail> siblings) {
         // A failed statement undoes only itself, and a single email releases its key without a savepoint.
         if (siblings.size() == 1 || !trySavepoint()) {
-            return addEach(firstCode, siblings);
+            return addEach(codes, siblings);
         }
         try {
-            return addEach(firstCode, siblings);
+            return addEach(codes, siblings);
         } catch (DataAccessException e) {
             // If the application commits, no recipient may get the email, and the first key must not swallow a retry.
             undoAfter(e, () -> db.execute("rollback to savepoint bookpost_copies"));
@@ -110,10 +104,12 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
         }
     }
 
-    private UUID addEach(TrackingCode firstCode, List<EncodedEmail> siblings) {
-        UUID stored = add(firstCode, siblings.getFirst());
-        if (stored.equals(firstCode.emailId())) {
-            siblings.stream().skip(1).forEach(this::add);
+    private UUID addEach(List<TrackingCode> codes, List<EncodedEmail> siblings) {
+        UUID stored = add(codes.getFirst(), siblings.getFirst());
+        if (stored.equals(codes.getFirst().emailId())) {
+            for (int i = 1; i < siblings.size(); i++) {
+                add(codes.get(i), siblings.get(i));
+            }
         }
         return stored;
     }
@@ -160,7 +156,7 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
     }
 
     /** Waits for a concurrent transaction with the same key, and returns the id of the email that has it. */
-    private UUID reserve(String key, UUID id) {
+    UUID reserve(String key, UUID id) {
         Sql.insertIfAbsent(db.insertInto(DEDUP).set(DEDUP.DEDUP_KEY, key).set(DEDUP.EMAIL_ID, id), DEDUP.DEDUP_KEY);
         // The row count would not tell who has it, because it depends on the driver's settings.
         return db.select(DEDUP.EMAIL_ID)

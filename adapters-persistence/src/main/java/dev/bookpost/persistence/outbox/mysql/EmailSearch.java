@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record EmailSearch(DSLContext db, EmailQuery query) {
 
-    /** Only dead emails have these, except that discarded ones share the reason of those over the limit per recipient. */
+    /** The stored reasons that only dead emails have, except that discarded ones share the reason of those over the limit per recipient. */
     private static final Set<Reason> REASONS_OF_DEATH =
-            EnumSet.complementOf(EnumSet.of(Reason.SUPPRESSED, Reason.TOO_OLD));
+            EnumSet.complementOf(EnumSet.of(Reason.SUPPRESSED, Reason.TOO_OLD, Reason.ROLLED_BACK));
 
     /** Returns the ids of the first emails, in the order of enqueueing or its reverse. */
     List<UUID> first(Condition also, SortOrder order, int limit) {
@@ -125,7 +125,8 @@ record EmailSearch(DSLContext db, EmailQuery query) {
         Set<MailState> states = query.states();
 
         List<Condition> all = new ArrayList<>();
-        all.add(StoreConventions.otherConditions(query, EMAIL.ID, EMAIL.SEQ, EMAIL.ENQUEUED_AT, EMAIL.REASON));
+        all.add(StoreConventions.otherConditions(
+                query, EMAIL.ID, EMAIL.SEQ, EMAIL.ENQUEUED_AT, MysqlProvisional.REASONS));
         all.add(MysqlRestoreRepository.matches(query.restored()));
         if (states != null) {
             all.add(Lane.hasAny(states));

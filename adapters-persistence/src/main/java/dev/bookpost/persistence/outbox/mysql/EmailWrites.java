@@ -105,9 +105,13 @@ record EmailWrites(DSLContext db) {
     }
 
     void discard(List<UUID> ids, Reason reason) {
+        end(ids, MailState.DISCARDED, reason);
+    }
+
+    void end(List<UUID> ids, MailState state, @Nullable Reason reason) {
         for (List<UUID> batch : Sql.batches(ids)) {
             List<UUID> contents = contentsOf(batch);
-            finish(db, MailState.DISCARDED, reason).where(EMAIL.ID.in(batch)).execute();
+            finish(db, state, reason).where(EMAIL.ID.in(batch)).execute();
             new Contents(db).deleteIfUnused(contents);
         }
     }

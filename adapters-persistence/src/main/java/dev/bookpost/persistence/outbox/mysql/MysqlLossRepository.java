@@ -87,7 +87,7 @@ final class MysqlLossRepository extends SqlLossRepository {
     @Override
     public List<DeadEmail> latestDead(int limit) {
         return db.select(
-                        EMAIL.REASON.convertFrom(Reason::valueOf),
+                        MysqlProvisional.REASONS.name().convertFrom(Reason::valueOf),
                         DSL.field(MysqlRestoreRepository.IS_SET_ASIDE),
                         EMAIL.NEXT_ATTEMPT_AT,
                         EMAIL.EXPIRES_AT)

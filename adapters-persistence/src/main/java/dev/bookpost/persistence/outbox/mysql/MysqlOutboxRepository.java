@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
+import dev.bookpost.domain.outbox.store.ProvisionalRepository;
 import dev.bookpost.domain.outbox.store.RecipientTally;
 import dev.bookpost.domain.outbox.store.WaitRepository;
 import dev.bookpost.persistence.outbox.sql.StoreConventions;
@@ -129,6 +130,11 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
     @Override
     public boolean isOnlyRefused(String recipient) {
         return new MysqlSuppressions(db).isOnlyRefused(recipient);
+    }
+
+    @Override
+    public ProvisionalRepository provisional() {
+        return new MysqlProvisional(db);
     }
 
     @Override

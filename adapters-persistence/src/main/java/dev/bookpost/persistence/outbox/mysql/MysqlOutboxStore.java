@@ -78,18 +78,24 @@ public final class MysqlOutboxStore implements OutboxStore {
     @Override
     public UUID add(Connection connection, SiblingEmails siblings) throws SQLException {
         return write(
-                connection, writes -> writes.keeping(siblings.keptSubject()).addSiblings(siblings.emails()));
+                connection,
+                writes -> writes.keeping(siblings.keptSubject())
+                        .addSiblings(CallerWrites.newCodes(siblings.emails()), siblings.emails()));
     }
 
     @Override
     public AddedEmail addReturningCode(Connection connection, SiblingEmails siblings, @Nullable UUID sharedId)
             throws SQLException {
-        TrackingCode code = CallerWrites.newCode(siblings.emails().getFirst());
+        List<TrackingCode> codes = CallerWrites.newCodes(siblings.emails());
         UUID id = write(
-                connection, writes -> writes.keeping(siblings.keptSubject()).addSiblings(code, siblings.emails()));
-        return id.equals(code.emailId())
-                ? AddedEmail.inserted(code, sharedId)
-                : new AddedEmail(id, codeOfOriginal(connection, id, sharedId != null));
+                connection, writes -> writes.keeping(siblings.keptSubject()).addSiblings(codes, siblings.emails()));
+        return id.equals(codes.getFirst().emailId())
+                ? AddedEmail.inserted(codes.getFirst(), sharedId)
+                        .withSiblings(codes.stream()
+                                .skip(1)
+                                .map(TrackingCode::emailId)
+                                .toList())
+                : AddedEmail.of(id, codeOfOriginal(connection, id, sharedId != null));
     }
 
     private Optional<TrackingCode> codeOfOriginal(Connection connection, UUID id, boolean shared) throws SQLException {
@@ -100,6 +106,15 @@ public final class MysqlOutboxStore implements OutboxStore {
         return write(connection, writes -> writes.trackingCode(id, shared))
                 .or(() -> onSecondConnection(
                         db -> new CallerWrites(db, null).trackingCode(id, shared), Optional.empty()));
+    }
+
+    @Override
+    public void postpone(Connection connection, List<UUID> ids, Duration delay, @Nullable Instant notBefore)
+            throws SQLException {
+        write(connection, writes -> {
+            new MysqlProvisional(writes.db()).makeDue(ids, delay, notBefore);
+            return ids;
+        });
     }
 
     @Override

@@ -10,7 +10,6 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.health.DelayRule;
@@ -33,7 +32,9 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
+import org.jooq.Record4;
 import org.jooq.Records;
+import org.jooq.Select;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -48,16 +49,27 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
 
     @Override
     public List<Death> deadAfter(Instant time) {
+        Condition isRolledBack = MysqlProvisional.REASONS.isRolledBack();
+        return latestDeaths(
+                        Lane.index(db),
+                        EMAIL.NEXT_ATTEMPT_AT,
+                        time,
+                        Lane.DEAD.hasEmail().andNot(isRolledBack))
+                .unionAll(latestDeaths(MysqlProvisional.rollbackIndex(db), EMAIL.ROLLED_BACK_AT, time, isRolledBack))
+                .collect(StoreConventions.deathsNotSetAside());
+    }
+
+    private Select<Record4<UUID, String, Instant, Boolean>> latestDeaths(
+            Table<?> index, Field<Instant> diedAt, Instant after, Condition which) {
         return db.select(
                         EMAIL.ID,
-                        EMAIL.REASON.convertFrom(Reason::valueOf),
-                        EMAIL.NEXT_ATTEMPT_AT,
+                        MysqlProvisional.REASONS.name(),
+                        diedAt,
                         DSL.field(MysqlRestoreRepository.IS_SET_ASIDE))
-                .from(Lane.index(db))
-                .where(Lane.DEAD.hasEmail(), EMAIL.NEXT_ATTEMPT_AT.gt(time))
-                .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
-                .limit(Overview.MOST_COUNTED)
-                .collect(StoreConventions.deathsNotSetAside());
+                .from(index)
+                .where(which, diedAt.gt(after))
+                .orderBy(diedAt.desc())
+                .limit(Overview.MOST_COUNTED);
     }
 
     @Override

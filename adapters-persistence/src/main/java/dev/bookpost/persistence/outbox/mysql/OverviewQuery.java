@@ -62,7 +62,10 @@ record OverviewQuery(DSLContext db, Instant now) {
                 .flatMap(lane -> front(lane).stream())
                 .toList();
         List<Dead> dead = db.select(
-                        EMAIL.ID, EMAIL.REASON, EMAIL.NEXT_ATTEMPT_AT, DSL.field(MysqlRestoreRepository.IS_SET_ASIDE))
+                        EMAIL.ID,
+                        MysqlProvisional.REASONS.name(),
+                        EMAIL.NEXT_ATTEMPT_AT,
+                        DSL.field(MysqlRestoreRepository.IS_SET_ASIDE))
                 .from(Lane.index(db))
                 .where(Lane.DEAD.hasEmail())
                 .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
@@ -80,7 +83,9 @@ record OverviewQuery(DSLContext db, Instant now) {
                 .limit(MOST)
                 .fetch(Records.mapping(Duration::between));
         return new Overview(
-                stats(queued, dead.size()),
+                stats(queued, (int) dead.stream()
+                        .filter(email -> !email.reason().equals(Reason.ROLLED_BACK.name()))
+                        .count()),
                 secondsSinceFirst(Stream.of(Lane.URGENT, Lane.BULK).flatMap(this::firstThatCouldBeSent)),
                 secondsSinceFirst(queued.stream().flatMap(email -> Stream.ofNullable(email.publishedAt()))),
                 Math.min(MOST, waitingSince.size()),

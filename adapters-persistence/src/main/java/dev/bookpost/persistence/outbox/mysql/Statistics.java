@@ -19,11 +19,11 @@ import java.util.Map;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.Record3;
+import org.jooq.Record4;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
-/** Counts the queue. The counts read nothing but the index of lanes, and none of the history in it. */
+/** Counts the queue. The counts read the index of lanes without the history in it, and the rows only of emails that were rolled back. */
 @NullMarked
 record Statistics(DSLContext db) {
 
@@ -37,11 +37,15 @@ record Statistics(DSLContext db) {
         Field<Integer> due = DSL.count(DSL.when(IS_DUE_OR_PARKED, DSL.inline(1)));
         Map<MailState, Integer> counts = new EnumMap<>(MailState.class);
         int allDue = 0;
-        for (Record3<String, Integer, Integer> row : db.select(EMAIL.STATE, DSL.count(), due)
+        Field<Integer> rolledBack = DSL.field(DSL.selectCount()
+                .from(MysqlProvisional.rollbackIndex(db))
+                .where(MysqlProvisional.REASONS.isRolledBack()));
+        for (Record4<String, Integer, Integer, Integer> row : db.select(EMAIL.STATE, DSL.count(), due, rolledBack)
                 .from(Lane.index(db))
                 .where(Lane.IS_UNFINISHED)
                 .groupBy(EMAIL.STATE)) {
-            counts.put(MailState.valueOf(row.value1()), row.value2());
+            MailState state = MailState.valueOf(row.value1());
+            counts.put(state, row.value2() - (state == MailState.DEAD ? row.value4() : 0));
             allDue += row.value3();
         }
         return stats(counts, allDue);

@@ -7,7 +7,6 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.bounces.DatedBounce;
 import dev.bookpost.domain.outbox.bounces.LastAttempt;
@@ -78,7 +77,7 @@ record TrackedEmails(DSLContext db) {
                 row.getRecipient(),
                 Locale.ENGLISH,
                 state,
-                row.getReason() == null ? null : Reason.valueOf(row.getReason()),
+                MysqlProvisional.REASONS.of(row),
                 row.getAttemptCount(),
                 row.getUncertain(),
                 row.getEnqueuedAt(),

@@ -26,9 +26,9 @@ final class History {
             .filter(field -> !field.equals(EMAIL_HISTORY.DISMISSED_AT) && !field.equals(EMAIL_HISTORY.SETTLED))
             .toArray(Field<?>[]::new);
 
-    /** Leaves out the mark of a restore, for the same reason. */
+    /** Leaves out the marks of a restore and a rollback, for the same reason. */
     private static final Field<?>[] RETURNED = EMAIL_OUTBOX.fieldStream()
-            .filter(field -> !field.equals(EMAIL_OUTBOX.SET_ASIDE_AT))
+            .filter(field -> !field.equals(EMAIL_OUTBOX.SET_ASIDE_AT) && !field.equals(EMAIL_OUTBOX.ROLLED_BACK_AT))
             .toArray(Field<?>[]::new);
 
     /** For mails that end while they may be in somebody's hands. */

@@ -105,7 +105,7 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
                 .and(isNullOr(query.since(), mails.field(EMAIL.ENQUEUED_AT)::ge))
                 .and(StoreConventions.otherConditions(
                         query, mails.field(EMAIL.ID), mails.field(EMAIL.SEQ), mails.field(EMAIL.ENQUEUED_AT),
-                        mails.field(EMAIL.REASON)));
+                        JooqProvisional.reasonsIn(mails)));
     }
 
     /** As a pattern and not by "starts with": only that uses the index. */
@@ -300,7 +300,7 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
                                 .plus(countUpTo(EMAIL_OUTBOX, ParkedGroups.IS_PARKED.andNot(ClaimQueries.IS_DUE), most))),
                         countUpTo(EMAIL_OUTBOX, EMAIL_OUTBOX.LEASE.isNotNull(), most),
                         countUpTo(EMAIL_OUTBOX, EMAIL_OUTBOX.PUBLISHED_AT.isNotNull(), most),
-                        countUpTo(EMAIL_OUTBOX, IS_DEAD, most),
+                        countFailed(most),
                         DSL.greatest(
                         secondsSinceFirst(EMAIL_OUTBOX.DUE_AT, next),
                         secondsSinceFirst(EMAIL_OUTBOX.DUE_AT, published)),
@@ -308,6 +308,13 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
                         DispatcherReports.worstState(),
                         field(select(OUTBOX_CONTROL.PAUSED_SINCE).from(OUTBOX_CONTROL)))
                 .mapping(Stats::new);
+    }
+
+    /** Counts the dead emails that were not rolled back. It subtracts, so that it need not read the rows of the others. */
+    private static Field<Integer> countFailed(int most) {
+        Field<Integer> rolledBack = field(selectCount().from(EMAIL_OUTBOX).where(JooqProvisional.REASONS.isRolledBack()));
+        Field<Long> limit = rolledBack.cast(Long.class).plus(most);
+        return field(selectCount().from(selectOne().from(EMAIL_OUTBOX).where(IS_DEAD).limit(limit))).minus(rolledBack);
     }
 
     private static Field<Integer> secondsSinceFirst(Field<Instant> time, Table<?> mails) {
@@ -452,7 +459,8 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
 
     private static Field<List<DeadGroup>> deadGroups() {
         Field<Boolean> isSetAside = field(JooqRestoreRepository.IS_SET_ASIDE).as("is_set_aside");
-        Table<?> dead = select(EMAIL_OUTBOX.REASON, EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.LOG, isSetAside)
+        Field<String> reason = JooqProvisional.REASONS.name().as(EMAIL_OUTBOX.REASON);
+        Table<?> dead = select(reason, EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.LOG, isSetAside)
                 .from(EMAIL_OUTBOX)
                 .where(IS_DEAD)
                 .orderBy(EMAIL_OUTBOX.SEQ.desc())

@@ -10,7 +10,6 @@ import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.bounces.DatedBounce;
 import dev.bookpost.domain.outbox.bounces.LastAttempt;
@@ -135,7 +134,7 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
         return new TrackedMail(
                 row.getId(), row.getSeq(), row.getKind(), row.getReference(), row.getGroupKey(), row.getRecipient(),
                 Locale.forLanguageTag(row.getLocale()), state,
-                row.get(EMAIL.REASON, Reason.class), row.getAttemptCount(), row.getUncertain(), row.getEnqueuedAt(),
+                JooqProvisional.reasonsIn(EMAIL).of(row), row.getAttemptCount(), row.getUncertain(), row.getEnqueuedAt(),
                 row.getNextAttemptAt(), row.getFinishedAt(), log, bounce, row.getDueAt(), row.getReferenceText());
     }
 }

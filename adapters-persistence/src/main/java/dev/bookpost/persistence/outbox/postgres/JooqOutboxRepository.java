@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
+import dev.bookpost.domain.outbox.store.ProvisionalRepository;
 import dev.bookpost.domain.outbox.store.RecipientTally;
 import dev.bookpost.domain.outbox.store.WaitRepository;
 import dev.bookpost.persistence.generated.tables.EmailOutbox;
@@ -140,6 +141,11 @@ public record JooqOutboxRepository(
     @Override
     public boolean isOnlyRefused(String recipient) {
         return new JooqSuppressions(db).isOnlyRefused(recipient);
+    }
+
+    @Override
+    public ProvisionalRepository provisional() {
+        return new JooqProvisional(db);
     }
 
     @Override

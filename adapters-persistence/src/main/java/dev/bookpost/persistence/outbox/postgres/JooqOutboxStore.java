@@ -37,6 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.conf.MappedSchema;
@@ -173,8 +174,7 @@ public final class JooqOutboxStore implements OutboxStore {
         return encoding.write(connection, isOneRow(siblings), savepoint -> {
             AddedEmail first =
                     inserts.insertReturningCode(savepoint, siblings.emails().getFirst(), sharedId);
-            addOthersAndSubject(savepoint, siblings, first.id());
-            return first;
+            return first.withSiblings(addOthersAndSubject(savepoint, siblings, first.id()));
         });
     }
 
@@ -184,7 +184,8 @@ public final class JooqOutboxStore implements OutboxStore {
                 && siblings.keptSubject() == null;
     }
 
-    private void addOthersAndSubject(CallerSavepoint connection, SiblingEmails siblings, UUID firstId)
+    /** Returns the ids of the others. */
+    private List<UUID> addOthersAndSubject(CallerSavepoint connection, SiblingEmails siblings, UUID firstId)
             throws SQLException {
         List<EncodedEmail> emails = siblings.emails();
         List<UUID> ids = new ArrayList<>(List.of(firstId));
@@ -196,24 +197,39 @@ public final class JooqOutboxStore implements OutboxStore {
         if (siblings.keptSubject() != null) {
             inserts.keepSubject(connection, ids, siblings.keptSubject());
         }
+        return ids.subList(1, ids.size());
+    }
+
+    @Override
+    public void postpone(Connection connection, List<UUID> ids, Duration delay, @Nullable Instant notBefore)
+            throws SQLException {
+        inCallersTransaction(connection, "Could not postpone the email", db -> {
+            new JooqProvisional(db).makeDue(ids, delay, notBefore);
+            return ids;
+        });
     }
 
     @Override
     public boolean withdraw(Connection connection, UUID id) throws SQLException {
-        return new SessionProbe(connection).isInTransaction()
-                ? CallerSavepoint.around(connection, false, savepoint -> moveToHistory(savepoint.setNow(), id))
-                : moveToHistory(connection, id);
+        Condition isWithdrawable = EMAIL_OUTBOX.ID.eq(id).and(EMAIL_OUTBOX.LEASE.isNull());
+        return inCallersTransaction(
+                connection,
+                "Could not withdraw the email",
+                db -> History.receive(db, isWithdrawable, MailState.WITHDRAWN, null) > 0);
     }
 
-    private boolean moveToHistory(Connection connection, UUID id) throws SQLException {
-        try {
-            DSLContext db = DSL.using(connection, SQLDialect.POSTGRES, qualifiedNames);
-            return History.receive(
-                            db, EMAIL_OUTBOX.ID.eq(id).and(EMAIL_OUTBOX.LEASE.isNull()), MailState.WITHDRAWN, null)
-                    > 0;
-        } catch (DataAccessException e) {
-            throw new SQLException("Could not withdraw the email", e.sqlState(), e);
-        }
+    private <T> T inCallersTransaction(Connection connection, String failure, Function<DSLContext, T> work)
+            throws SQLException {
+        return CallerSavepoint.around(connection, false, savepoint -> {
+            if (new SessionProbe(connection).isInTransaction()) {
+                savepoint.setNow();
+            }
+            try {
+                return work.apply(DSL.using(connection, SQLDialect.POSTGRES, qualifiedNames));
+            } catch (DataAccessException e) {
+                throw new SQLException(failure, e.sqlState(), e);
+            }
+        });
     }
 
     static JooqTally tally(DSLContext db) {

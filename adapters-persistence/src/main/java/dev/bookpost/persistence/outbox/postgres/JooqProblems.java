@@ -12,7 +12,6 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.health.DelayRule;
 import dev.bookpost.domain.outbox.health.FailureStart;
@@ -35,6 +34,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record1;
+import org.jooq.Record4;
 import org.jooq.Records;
 import org.jooq.Select;
 import org.jooq.SelectField;
@@ -55,16 +55,26 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
 
     @Override
     public List<Death> deadAfter(Instant time) {
+        Condition isRolledBack = JooqProvisional.REASONS.isRolledBack();
+        return latestDeaths(
+                        EMAIL_OUTBOX.NEXT_ATTEMPT_AT,
+                        time,
+                        DSL.condition(EMAIL_OUTBOX.DEAD).andNot(isRolledBack))
+                .unionAll(latestDeaths(EMAIL_OUTBOX.ROLLED_BACK_AT, time, isRolledBack))
+                .collect(StoreConventions.deathsNotSetAside());
+    }
+
+    private Select<Record4<UUID, String, Instant, Boolean>> latestDeaths(
+            Field<Instant> diedAt, Instant after, Condition which) {
         return db.select(
                         EMAIL_OUTBOX.ID,
-                        EMAIL_OUTBOX.REASON.convertFrom(Reason::valueOf),
-                        EMAIL_OUTBOX.NEXT_ATTEMPT_AT,
+                        JooqProvisional.REASONS.name(),
+                        diedAt,
                         DSL.field(JooqRestoreRepository.IS_SET_ASIDE))
                 .from(EMAIL_OUTBOX)
-                .where(DSL.condition(EMAIL_OUTBOX.DEAD), EMAIL_OUTBOX.NEXT_ATTEMPT_AT.gt(time))
-                .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.desc())
-                .limit(Overview.MOST_COUNTED)
-                .collect(StoreConventions.deathsNotSetAside());
+                .where(which, diedAt.gt(after))
+                .orderBy(diedAt.desc())
+                .limit(Overview.MOST_COUNTED);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
+import dev.bookpost.domain.outbox.store.ProvisionalRepository;
 import dev.bookpost.domain.outbox.store.RecipientTally;
 import dev.bookpost.domain.outbox.store.WaitRepository;
 import dev.bookpost.persistence.jdbc.ResultRow;
@@ -121,6 +122,11 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
     @Override
     public boolean isOnlyRefused(String recipient) {
         return repository.isOnlyRefused(recipient);
+    }
+
+    @Override
+    public ProvisionalRepository provisional() {
+        return repository.provisional();
     }
 
     @Override

@@ -59,7 +59,7 @@ final class MessageInserts {
             return AddedEmail.inserted(inserted.get(), sharedId);
         }
         UUID original = store(connection, email, contentId); // also deletes the duplicate's contents
-        return new AddedEmail(original, tracked.codeOfOriginal(connection, original, sharedId != null));
+        return AddedEmail.of(original, tracked.codeOfOriginal(connection, original, sharedId != null));
     }
 
     /** Stores the contents unless a sibling has, and returns their id. Returns null if the email shares none. */

@@ -83,12 +83,12 @@ public final class StoreConventions {
     }
 
     /** Takes rows that end with whether the email is set aside. Leaving those out in SQL would read all of them, whatever the limit. */
-    public static Collector<Record4<UUID, Reason, Instant, Boolean>, ?, List<ProblemRepository.Death>>
+    public static Collector<Record4<UUID, String, Instant, Boolean>, ?, List<ProblemRepository.Death>>
             deathsNotSetAside() {
         return Collectors.filtering(
                 row -> !row.value4(),
                 Collectors.mapping(
-                        row -> new ProblemRepository.Death(row.value1(), row.value2(), row.value3()),
+                        row -> new ProblemRepository.Death(row.value1(), Reason.valueOf(row.value2()), row.value3()),
                         Collectors.toList()));
     }
 
@@ -101,13 +101,11 @@ public final class StoreConventions {
 
     /** Returns those of a query's conditions that every store writes in the same way, for a table with these columns. */
     public static Condition otherConditions(
-            EmailQuery query, Field<UUID> id, Field<Long> seq, Field<Instant> enqueuedAt, Field<String> reason) {
+            EmailQuery query, Field<UUID> id, Field<Long> seq, Field<Instant> enqueuedAt, StoredReasons reasons) {
         return DSL.and(
                 query.ids() == null ? DSL.noCondition() : id.in(query.ids()),
                 query.before() == null ? DSL.noCondition() : enqueuedAt.lt(query.before()),
-                query.reason() == null
-                        ? DSL.noCondition()
-                        : reason.eq(query.reason().name()),
+                reasons.matches(query.reason()),
                 query.afterSeq() == 0 ? DSL.noCondition() : seq.gt(query.afterSeq()),
                 query.upToSeq() == Long.MAX_VALUE ? DSL.noCondition() : seq.le(query.upToSeq()));
     }

@@ -37,7 +37,8 @@ record AddressedMessage(
                 envelope.retriesRefused(),
                 envelope.sensitive(),
                 envelope.sharedId(),
-                envelope.trace());
+                envelope.trace(),
+                envelope.pendingKey());
         return new AddressedMessage(message, recipient, changed, combined);
     }
 

@@ -122,6 +122,7 @@ public final class Payloads {
             json.writeStringField(header.getKey(), header.getValue());
         }
         json.writeEndObject();
+        json.writeStringField("pendingKey", envelope.pendingKey());
     }
 
     /** Returns the message in a payload. */
@@ -188,7 +189,8 @@ public final class Payloads {
                     envelope.isTrue("retriesRefused"),
                     envelope.isTrue("sensitive"),
                     sharedId == null ? null : UUID.fromString(sharedId),
-                    envelope.map("trace"));
+                    envelope.map("trace"),
+                    envelope.string("pendingKey"));
         } catch (IllegalArgumentException e) {
             throw new IOException("The payload's sharedId is not a UUID", e);
         }

@@ -51,9 +51,9 @@ class PayloadsTest {
     @Test
     void an_envelope_is_written_as_a_mapper_would_and_read_back() throws IOException {
         for (Envelope envelope : List.of(
-                new Envelope("Ann@example.com", "<>", true, false, false, new UUID(1, 2), Map.of("mime", "?")),
-                new Envelope(null, null, false, true, false, null, Map.of()),
-                new Envelope(null, null, false, false, true, null, Map.of()))) {
+                new Envelope("Ann@example.com", "<>", true, false, false, new UUID(1, 2), Map.of("mime", "?"), null),
+                new Envelope(null, null, false, true, false, null, Map.of(), null),
+                new Envelope(null, null, false, false, true, null, Map.of(), "a2V5"))) {
             String json = Payloads.write(envelope);
             String payload = "{\"message\":{\"mime\":\"AQI=\"}," + json.substring(1);
 

@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.health.UndeliveredList;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -59,6 +61,7 @@ final class ProblemReports {
     private static final String MOST_NEW_DELAYS = "report:most-new-delays";
 
     private final AlertLog alertLog;
+    private final RollbackReports rollbacks;
 
     // With these, a check reads only the losses since the check before it.
     private Instant seenUpTo = Instant.EPOCH;
@@ -74,6 +77,7 @@ final class ProblemReports {
 
     ProblemReports(AlertLog alertLog) {
         this.alertLog = alertLog;
+        rollbacks = new RollbackReports(alertLog);
     }
 
     /**
@@ -96,7 +100,9 @@ final class ProblemReports {
         if (isDue && !isGathering) {
             wait = report(store, delayed, now, upTo);
         }
-        return hasVeryRecentLoss ? Optional.of(TIME_TO_COMMIT) : wait;
+        Optional<Duration> shortest = Stream.concat(wait.stream(), rollbacks.check(store, upTo).stream())
+                .min(Comparator.naturalOrder());
+        return hasVeryRecentLoss ? Optional.of(TIME_TO_COMMIT) : shortest;
     }
 
     /** It also starts again if the database's clock was set back, which would otherwise silence the reports. */
@@ -114,8 +120,10 @@ final class ProblemReports {
         LostEmails committed = found.upTo(upTo);
         lastLoss = latest(lastLoss, committed.latestSerious().orElse(Instant.EPOCH));
         noteMailboxLosses(all, committed.mailboxLosses());
+        rollbacks.note(committed.rollbacks(), after);
         seenUpTo = upTo.minus(Duration.ofMinutes(1)); // a slow transaction must still make a report due
-        return found.latest().filter(upTo::isBefore).isPresent();
+        return Stream.concat(found.latest().stream(), found.rollbacks().stream())
+                .anyMatch(upTo::isBefore);
     }
 
     private void noteMailboxLosses(ProblemRepository all, List<MailboxLoss> found) {

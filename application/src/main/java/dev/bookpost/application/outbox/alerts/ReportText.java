@@ -106,8 +106,18 @@ final class ReportText {
             case GIVEN_UP, TOO_OLD -> "still failing when retries ended";
             case LOST -> "the sender crashed on every attempt";
             case UNSENDABLE -> "could not be built";
+            case ROLLED_BACK -> "its transaction rolled back";
             case OPERATOR -> "over the limit per recipient";
         };
+    }
+
+    ReportText rolledBack(int emails) {
+        conclusion = " That is usually right. To send one anyway, resend it in the console, under Dead.";
+        return add(
+                emails,
+                "was not sent, because its transaction rolled back",
+                "were not sent, because their transactions rolled back",
+                Stream.empty());
     }
 
     boolean isEmpty() {

@@ -5,6 +5,7 @@ import dev.bookpost.domain.outbox.MessageContent;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,6 +23,7 @@ public final class PayloadFields {
     private static final Pattern ENVELOPE_SENDER = Pattern.compile("\"sender\": ?\"([^\"]*)");
     private static final Pattern SHARED_ID = Pattern.compile("\"sharedId\": ?\"([^\"]*)");
     private static final Pattern RETRIES_REFUSED = Pattern.compile("\"retriesRefused\": ?true");
+    private static final Pattern PENDING_KEY = Pattern.compile("\"pendingKey\": ?\"([^\"]*)");
     private static final Pattern NAMES_RECIPIENTS = Pattern.compile("\"name\": ?\"To\", ?\"value\"|\"mime\": ?\"");
 
     /** What makes an envelope sender differ for each recipient, as in bounce+ann=mail.example@shop.example. */
@@ -82,6 +84,13 @@ public final class PayloadFields {
     /** See {@link dev.bookpost.domain.outbox.contents.Envelope#retriesRefused}. The envelope is never encrypted. */
     public static boolean retriesRefusedAddress(Mail mail) {
         return RETRIES_REFUSED.matcher(mail.contents()).find(endOfMessage(mail));
+    }
+
+    /** See {@link dev.bookpost.domain.outbox.contents.Envelope#pendingKey}. */
+    public static Optional<String> pendingKeyOf(Mail mail) {
+        return Optional.of(inEnvelope(PENDING_KEY, mail))
+                .filter(encoded -> !encoded.isEmpty())
+                .map(encoded -> new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8));
     }
 
     private static int endOfMessage(Mail mail) {

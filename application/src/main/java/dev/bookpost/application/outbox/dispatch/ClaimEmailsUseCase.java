@@ -7,6 +7,7 @@ import dev.bookpost.application.outbox.writefailures.FailingClaims;
 import dev.bookpost.application.outbox.writefailures.IsolatedWrites;
 import dev.bookpost.application.outbox.writefailures.RowWriteException;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.rules.MailRules;
@@ -197,6 +198,20 @@ public final class ClaimEmailsUseCase {
     private Mail decide(OutboxRepository outbox, Mail mail, Lease lease, ClaimReservations limits) {
         if (mail.progress().state() == MailState.DEAD) {
             return mail; // screening has stopped it
+        }
+        // A provisional email has its key by now, unless its process has crashed or an operator has requeued it.
+        if (PayloadFields.pendingKeyOf(mail)
+                .filter(key -> !outbox.provisional().takeKey(key, mail.id()))
+                .isPresent()) {
+            MailProgress was = mail.progress();
+            return mail.with(new MailProgress(
+                    MailState.WITHDRAWN,
+                    null,
+                    null,
+                    Duration.ZERO,
+                    was.attempts(),
+                    was.failingSince(),
+                    was.uncertain()));
         }
         boolean ignoresSuppression = mail.suppressed()
                 && PayloadFields.retriesRefusedAddress(mail)

@@ -89,6 +89,7 @@ public record LossQueries(OperatorTransactions transactions) {
     /** Returns the emails that died after this time, and are still dead. */
     public List<UUID> died(Instant after) {
         return read(problems -> problems.deadAfter(after).stream()
+                .filter(ProblemRepository.Death::isLoss)
                 .map(ProblemRepository.Death::id)
                 .toList());
     }

@@ -289,6 +289,12 @@ public final class OutboxRuntime implements AutoCloseable {
         work.onNews();
     }
 
+    /** Notes that emails have died as {@code ROLLED_BACK}, which may need a report. Later emails of their groups may be due. */
+    public void onRollback() {
+        work.onNews();
+        work.wakeDispatchers();
+    }
+
     /** Notes an email that may be committed without a {@link #wakeUp}, so that a slow database does not end its drain. */
     public void onEnqueue(UUID id) {
         work.onEnqueue(id);

@@ -1,7 +1,9 @@
 package dev.bookpost.domain.outbox.contents;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
+import java.util.Base64;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param sensitive whether the contents are never kept. Releases before 0.9 ignore this, and keep nothing
  * @param sharedId the same for all siblings of a message; null if it has one recipient, or was enqueued before 0.6
  * @param trace the headers that continue a trace
+ * @param pendingKey the deduplication key that a provisional email takes when it comes due, as UTF-8 in Base64. Releases before
+ *     0.13 ignore it
  */
 @NullMarked
 public record Envelope(
@@ -26,9 +30,10 @@ public record Envelope(
         boolean retriesRefused,
         boolean sensitive,
         @Nullable UUID sharedId,
-        Map<String, String> trace) {
+        Map<String, String> trace,
+        @Nullable String pendingKey) {
 
-    public static final Envelope EMPTY = new Envelope(null, null, false, false, false, null, Map.of());
+    public static final Envelope EMPTY = new Envelope(null, null, false, false, false, null, Map.of(), null);
 
     /** The sender of an email that must not cause a bounce. */
     public static final String NO_SENDER = "<>";
@@ -40,7 +45,14 @@ public record Envelope(
 
     /** Returns this envelope with another trace. */
     public Envelope withTrace(Map<String, String> headers) {
-        return new Envelope(recipient, sender, keepsMessageId, retriesRefused, sensitive, sharedId, headers);
+        return new Envelope(
+                recipient, sender, keepsMessageId, retriesRefused, sensitive, sharedId, headers, pendingKey);
+    }
+
+    /** Returns this envelope for a provisional email with this deduplication key. */
+    public Envelope withPendingKey(String key) {
+        String encoded = Base64.getEncoder().encodeToString(key.getBytes(UTF_8));
+        return new Envelope(recipient, sender, keepsMessageId, retriesRefused, sensitive, sharedId, trace, encoded);
     }
 
     /** Returns the envelope of a resent email. Mail servers and providers would drop one with the old Message-ID. */
@@ -52,7 +64,8 @@ public record Envelope(
                 retriesRefused,
                 sensitive,
                 null,
-                Map.of());
+                Map.of(),
+                null);
     }
 
     /** Returns the address to send to. The stored spelling is ignored if the email has been given another recipient. */

@@ -17,4 +17,9 @@ public record NewMessage(
         @Nullable Instant dueAt,
         @Nullable Instant expiresAt,
         @Nullable String dedupKey,
-        boolean bulk) {}
+        boolean bulk) {
+
+    public NewMessage withoutDedupKey() {
+        return new NewMessage(recipient, content, kind, reference, group, dueAt, expiresAt, null, bulk);
+    }
+}

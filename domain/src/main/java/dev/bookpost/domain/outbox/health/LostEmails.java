@@ -17,13 +17,16 @@ import org.jspecify.annotations.NullMarked;
  * The individual emails that were lost in some period, in any way. {@link Losses} sums them up.
  *
  * @param unknownAddresses the recipient of each email that died because its address or domain does not exist, if the store can tell
+ * @param rollbacks when emails died because their transaction rolled back. They are no losses, and nothing else here counts them
  */
 @NullMarked
 public record LostEmails(
         List<Death> deaths,
         Map<UUID, String> unknownAddresses,
         List<Instant> expiries,
-        List<UndeliveredEmail> undelivered) {
+        List<UndeliveredEmail> undelivered,
+        List<Instant> rollbacks) {
+
     /** Reads the losses that were recorded after this time. */
     public static LostEmails after(ProblemRepository problems, Instant time) {
         return after(problems, time, problems.undeliveredAfter(time));
@@ -34,10 +37,8 @@ public record LostEmails(
     }
 
     static LostEmails of(
-            ProblemRepository problems,
-            List<Death> deaths,
-            List<Instant> expiries,
-            List<UndeliveredEmail> undelivered) {
+            ProblemRepository problems, List<Death> dead, List<Instant> expiries, List<UndeliveredEmail> undelivered) {
+        List<Death> deaths = dead.stream().filter(Death::isLoss).toList();
         List<UUID> ids = Stream.concat(
                         deaths.stream()
                                 .filter(death -> death.reason() == Reason.NO_SUCH_ADDRESS)
@@ -45,7 +46,12 @@ public record LostEmails(
                         UnknownDomains.among(deaths, problems).stream())
                 .toList();
         Map<UUID, String> addresses = ids.isEmpty() ? Map.of() : problems.recipientsOfDead(ids);
-        return new LostEmails(deaths, addresses, expiries, undelivered);
+        return new LostEmails(
+                deaths,
+                addresses,
+                expiries,
+                undelivered,
+                dead.stream().filter(death -> !death.isLoss()).map(Death::at).toList());
     }
 
     /** Leaves out the losses that were recorded after this time. */
@@ -54,7 +60,8 @@ public record LostEmails(
                 deaths.stream().filter(death -> !death.at().isAfter(time)).toList(),
                 unknownAddresses,
                 expiries.stream().filter(at -> !at.isAfter(time)).toList(),
-                undelivered.stream().filter(email -> !email.at().isAfter(time)).toList());
+                undelivered.stream().filter(email -> !email.at().isAfter(time)).toList(),
+                rollbacks.stream().filter(at -> !at.isAfter(time)).toList());
     }
 
     /** Returns the dead emails that had an attempt without a reply. */

@@ -22,12 +22,21 @@ public interface ProblemRepository {
     int MOST_SEARCHED = 100_000;
 
     /** An email that is still dead. */
-    record Death(UUID id, Reason reason, Instant at) {}
+    record Death(UUID id, Reason reason, Instant at) {
+
+        /** A rollback is ordinary, so its email is not lost. */
+        public boolean isLoss() {
+            return reason != Reason.ROLLED_BACK;
+        }
+    }
 
     /** Returns the time by the clock that dates these events. */
     Instant now();
 
-    /** Returns the emails that died after this time, and have been neither resent nor discarded. A restore's are not among them. */
+    /**
+     * Returns the emails that died after this time, and have been neither resent nor discarded. A restore's are not among them.
+     * Those that were rolled back have a limit of their own, so that they hide no others.
+     */
     List<Death> deadAfter(Instant time);
 
     /** Returns when each email was ended as expired, if that was after this time. */

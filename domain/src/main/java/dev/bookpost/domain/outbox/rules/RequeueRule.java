@@ -124,8 +124,8 @@ public final class RequeueRule {
     }
 
     /**
-     * Returns the emails that a bulk action must skip, and why. It also skips those that are over the limit per recipient or set aside,
-     * unless the operator chose exactly them: resending for another cause must not release a flood, or repeat a restored queue.
+     * Returns the emails that a bulk action must skip, and why. It also skips those that are over the limit per recipient, rolled back or
+     * set aside, unless the operator chose exactly them: resending for another cause must not release a flood, or repeat a restored queue.
      *
      * @param emails those that the filter found
      * @param isPicked whether the operator chose each email
@@ -139,13 +139,12 @@ public final class RequeueRule {
             return skipped;
         }
         List<UUID> ids = emails.stream().map(DeadMail::id).toList();
-        if (filter.query().reason() != RecipientLimit.REASON) {
-            repository
-                    .findDead(
-                            new DeadFilter(EmailQuery.ANY.among(ids).withReason(RecipientLimit.REASON), null),
-                            0,
-                            ids.size())
-                    .forEach(email -> skipped.put(email.id(), ActionResult.WRONG_STATE));
+        for (Reason unwanted : List.of(RecipientLimit.REASON, Reason.ROLLED_BACK)) {
+            if (filter.query().reason() != unwanted) {
+                repository
+                        .findDead(new DeadFilter(EmailQuery.ANY.among(ids).withReason(unwanted), null), 0, ids.size())
+                        .forEach(email -> skipped.put(email.id(), ActionResult.WRONG_STATE));
+            }
         }
         if (filter.query().restored() == EmailQuery.Restored.ANY) {
             repository.restores().setAsideAmong(ids).forEach(id -> skipped.put(id, ActionResult.WRONG_STATE));

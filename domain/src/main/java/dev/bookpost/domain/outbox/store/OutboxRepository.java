@@ -90,4 +90,7 @@ public interface OutboxRepository {
 
     /** Returns the kept contents and copies in this transaction. */
     ResendRepository resends();
+
+    /** Returns the writes of provisional emails in this transaction. */
+    ProvisionalRepository provisional();
 }

@@ -54,6 +54,10 @@ public interface OutboxStore extends OutboxTransactions, OperatorTransactions {
     AddedEmail addReturningCode(Connection connection, SiblingEmails siblings, @Nullable UUID sharedId)
             throws SQLException;
 
+    /** Does {@link ProvisionalRepository#makeDue} in the connection's transaction, which has stored these emails. */
+    void postpone(Connection connection, List<UUID> ids, Duration delay, @Nullable Instant notBefore)
+            throws SQLException;
+
     /** Withdraws the email in the connection's transaction, unless it is in flight or finished. */
     boolean withdraw(Connection connection, UUID id) throws SQLException;
 

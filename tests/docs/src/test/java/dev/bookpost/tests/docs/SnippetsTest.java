@@ -33,7 +33,8 @@ class SnippetsTest {
             com.sun.net.httpserver dev.bookpost.domain.outbox dev.bookpost.outbox dev.bookpost.spring
             dev.bookpost.testkit io.micrometer.observation java.net java.time java.util java.util.concurrent org.junit.jupiter.api
             org.springframework.beans.factory.annotation org.springframework.boot.test.context
-            org.springframework.mail.javamail org.springframework.transaction.annotation
+            org.springframework.mail.javamail org.springframework.scheduling.annotation
+            org.springframework.transaction.annotation org.springframework.transaction.event
             """.transform(names -> names.replaceAll("(\\S+)\\s", "import $1.*; "))
             + "import static org.junit.jupiter.api.Assertions.*; import org.springframework.context.event.EventListener;"
             + "import org.springframework.context.annotation.Bean;"

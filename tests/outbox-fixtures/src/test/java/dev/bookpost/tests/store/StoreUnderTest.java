@@ -215,7 +215,8 @@ public final class StoreUnderTest implements AutoCloseable {
             Jdbc.query(
                     pool,
                     "update bookpost.email_outbox set next_attempt_at = next_attempt_at" + earlier + ", due_at = due_at"
-                            + earlier + ", waiting_since = waiting_since" + earlier);
+                            + earlier + ", waiting_since = waiting_since" + earlier
+                            + ", rolled_back_at = rolled_back_at" + earlier);
             Jdbc.query(
                     pool,
                     "update bookpost.email_history set finished_at = finished_at" + earlier + ", due_at = due_at"
@@ -227,7 +228,8 @@ public final class StoreUnderTest implements AutoCloseable {
             Jdbc.query(
                     pool,
                     "update bookpost_email set next_attempt_at = next_attempt_at" + earlier + ", due_at = due_at"
-                            + earlier + ", waiting_since = waiting_since" + earlier);
+                            + earlier + ", waiting_since = waiting_since" + earlier
+                            + ", rolled_back_at = rolled_back_at" + earlier);
             Jdbc.query(pool, "update bookpost_act set acted_at = acted_at" + earlier);
             Jdbc.query(pool, "update bookpost_bounce set received_at = received_at" + earlier);
         }

@@ -42,6 +42,14 @@ class OperationsOnH2Test {
     }
 
     @Nested
+    class Provisional extends ProvisionalContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
     @Tag("slow")
     class Console extends ConsoleContract {
         @Override

@@ -52,6 +52,14 @@ abstract class OperationsOnMysqlServers {
     }
 
     @Nested
+    class Provisional extends ProvisionalContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Console extends ConsoleContract {
         @Override
         protected String createDatabase() {

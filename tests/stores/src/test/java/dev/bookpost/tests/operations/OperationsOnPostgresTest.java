@@ -51,6 +51,14 @@ class OperationsOnPostgresTest {
     }
 
     @Nested
+    class Provisional extends ProvisionalContract {
+        @Override
+        protected String createDatabase() {
+            return TestDatabase.createEmpty("provisional_contract");
+        }
+    }
+
+    @Nested
     class Console extends ConsoleContract {
         @Override
         protected String createDatabase() {

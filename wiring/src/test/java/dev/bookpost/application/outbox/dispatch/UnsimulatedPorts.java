@@ -17,9 +17,11 @@ import dev.bookpost.domain.outbox.store.ClaimLimits;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.domain.outbox.store.OutboxStore;
+import dev.bookpost.domain.outbox.store.ProvisionalRepository;
 import dev.bookpost.domain.outbox.store.RecipientTally;
 import java.sql.Connection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,11 @@ abstract class UnsimulatedPorts implements OutboxStore, OutboxRepository, Delive
 
     @Override
     public void keepPublished(Collection<Mail> mails, Duration delay) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public ProvisionalRepository provisional() {
         throw new UnsupportedOperationException();
     }
 
@@ -129,6 +136,11 @@ abstract class UnsimulatedPorts implements OutboxStore, OutboxRepository, Delive
 
     @Override
     public MailboxStatus mailboxStatus() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void postpone(Connection connection, List<UUID> ids, Duration delay, Instant notBefore) {
         throw new UnsupportedOperationException();
     }
 }

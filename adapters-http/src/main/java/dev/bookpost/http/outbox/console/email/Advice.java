@@ -67,12 +67,7 @@ record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppre
         LossCause cause = email.cause();
         return switch (email.mail().state()) {
             case DEAD ->
-                email.isSetAside()
-                        ? Optional.ofNullable(cause).map(CauseAdvice::keyFor)
-                        : Optional.of(
-                                Words.keyOfDeath(List.of(email.mail())).equals("reason.NO_SUCH_ADDRESS")
-                                        ? "advice.HARD"
-                                        : "advice.dead");
+                email.isSetAside() ? Optional.ofNullable(cause).map(CauseAdvice::keyFor) : Optional.of(keyForDeath());
             case EXPIRED -> Optional.of("advice.expired");
             case SENT -> cause == null ? keyForAccepted() : Optional.of(CauseAdvice.keyFor(cause));
             case DISCARDED ->
@@ -80,6 +75,14 @@ record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppre
                         ? Optional.of(suppression == null ? "advice.unblocked" : "advice.SUPPRESSED")
                         : Optional.empty();
             default -> Optional.empty();
+        };
+    }
+
+    private String keyForDeath() {
+        return switch (Words.keyOfDeath(List.of(email.mail()))) {
+            case "reason.NO_SUCH_ADDRESS" -> "advice.HARD";
+            case "reason.ROLLED_BACK" -> "advice.rolledBack";
+            default -> "advice.dead";
         };
     }
 

@@ -91,7 +91,7 @@ public final class Overviews {
                 LossSummary.read(operations),
                 process.retention()
                         .get()
-                        .filter(any -> now.stats().dead() > 0)
+                        .filter(any -> now.stats().dead() > 0 || !now.dead().isEmpty())
                         .map(operations.losses()::deadlinesOfDead)
                         .orElse(Map.of()),
                 operations.status().mailboxFailure(),

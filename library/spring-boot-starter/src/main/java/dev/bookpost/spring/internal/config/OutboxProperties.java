@@ -47,9 +47,6 @@ import org.springframework.util.StringUtils;
  * @param dispatch Whether this process sends emails. If false, it only enqueues them.
  * @param mailSender Whether the application's JavaMailSender enqueues its messages instead of sending them.
  * @param mailSenderBean Name of the JavaMailSender bean that the outbox uses, if there are several.
- * @param asyncAfterCommit Whether the void @Async methods of beans that send email start after their caller's commit,
- *     and not after a rollback.
- * @param asyncBeans Names of the beans that async-after-commit applies to, instead of those that the starter finds.
  * @param dataSource Name of the DataSource bean that holds the outbox, if there are several.
  * @param expireAfter How long an email sent through JavaMailSender may wait, unless it has an X-Bookpost-Expires-In
  *     header. By default, it never expires.
@@ -81,8 +78,6 @@ public record OutboxProperties(
         @DefaultValue("true") boolean dispatch,
         boolean mailSender,
         @Nullable String mailSenderBean,
-        boolean asyncAfterCommit,
-        @DefaultValue List<String> asyncBeans,
         @Nullable String dataSource,
         @Nullable String expireAfter,
         @DefaultValue("2") int spareConnections,

@@ -54,6 +54,12 @@ public final class PropertyCheck {
     /** Takes the name below {@code bookpost.outbox}. Only a misspelled allow-list is an error, because 0.4 ignored the rest. */
     public void check(String name, String value) {
         String key = canonical(name);
+        if (key.equals("asyncaftercommit") && Switch.parse(value).orElse(false)) {
+            // Ignoring it would start methods early that rely on reading committed rows.
+            throw new OutboxSetupException(
+                    "bookpost.outbox.async-after-commit has been removed. An @Async method starts at once, and its emails are not sent if its caller rolls back.",
+                    "Remove the property, and async-beans. If a method must read what its caller has committed, call it through an event, with @Async on a @TransactionalEventListener.");
+        }
         if (key.startsWith("console") && !types.containsKey(key)) { // other applications load none of its classes
             addComponents("console", ConsoleProperties.class);
         }

@@ -2,12 +2,7 @@ package dev.bookpost.spring.internal.sender;
 
 import static java.util.Objects.requireNonNullElse;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +13,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.mail.MailSender;
 import org.springframework.util.ClassUtils;
 
-/** Finds out which beans use which, without creating any. It cannot see a lookup through the application context. */
+/** Finds out whether a bean is used, without creating any. It cannot see a lookup through the application context. */
 @NullMarked
 public record BeanUsage(ConfigurableListableBeanFactory beans) {
 
@@ -29,20 +24,6 @@ public record BeanUsage(ConfigurableListableBeanFactory beans) {
                 && beans.getBeanNamesForType(ClassUtils.resolveClassName(className, loader), false, false).length > 0;
     }
 
-    /** Whether the bean uses one that matches, directly or through other beans. */
-    public boolean reaches(String bean, Predicate<String> isTarget) {
-        Set<String> seen = new HashSet<>(Set.of(bean));
-        Deque<String> next = new ArrayDeque<>(seen);
-        while (!next.isEmpty()) {
-            String name = next.remove();
-            if (isTarget.test(name)) {
-                return true;
-            }
-            usedBy(name).filter(seen::add).forEach(next::add);
-        }
-        return false;
-    }
-
     /** Whether any bean uses this one, apart from Spring's own, such as its connection test. */
     boolean isUsedByApplication(String bean) {
         return Stream.of(beans.getDependentBeans(bean))
@@ -50,16 +31,6 @@ public record BeanUsage(ConfigurableListableBeanFactory beans) {
                 || Stream.of(beans.getBeanDefinitionNames())
                         .flatMap(this::unresolvedFieldTypes)
                         .anyMatch(type -> beans.isTypeMatch(bean, type));
-    }
-
-    /** Spring counts the configuration class that declares a bean as a dependency too. */
-    private Stream<String> usedBy(String bean) {
-        String declarer = beans.containsBeanDefinition(bean)
-                ? beans.getBeanDefinition(bean).getFactoryBeanName()
-                : null;
-        return Stream.concat(
-                Stream.of(beans.getDependenciesForBean(bean)).filter(name -> !name.equals(declarer)),
-                unresolvedFieldTypes(bean).flatMap(type -> Stream.of(beans.getBeanNamesForType(type, true, false))));
     }
 
     /**

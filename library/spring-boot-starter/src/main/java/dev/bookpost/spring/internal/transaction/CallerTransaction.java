@@ -150,6 +150,11 @@ record CallerTransaction(DataSource dataSource) {
         }
     }
 
+    /** Whether this thread has an entity manager that writes its pending changes when the transaction commits. */
+    boolean flushesAtCommit() {
+        return HAS_JPA && Jpa.flushesAtCommit(dataSource);
+    }
+
     /** Returns the connection that this thread's entity manager already holds. It never makes it borrow one. */
     Optional<Connection> connectionOfEntityManager() {
         return HAS_JPA ? Jpa.heldConnection(dataSource) : Optional.empty();
@@ -167,6 +172,15 @@ record CallerTransaction(DataSource dataSource) {
                     }
                 }
             });
+        }
+
+        static boolean flushesAtCommit(DataSource dataSource) {
+            return TransactionSynchronizationManager.getResourceMap().entrySet().stream()
+                    .anyMatch(bound -> bound.getValue() instanceof EntityManagerHolder holder
+                            && mayUse(bound.getKey(), dataSource)
+                            && !"MANUAL"
+                                    .equals(String.valueOf(
+                                            call(holder.getEntityManager().getDelegate(), "getHibernateFlushMode"))));
         }
 
         static Optional<Connection> heldConnection(DataSource dataSource) {

@@ -57,24 +57,49 @@ public final class Enqueuer {
     /** Stores the email in the current transaction, or commits it at once if that has already ended. */
     public UUID enqueue(OutgoingEmail email) {
         if (TransactionStates.isTransactionOpen() && hasEnded()) {
-            nonAtomicSends.onSendWithoutTransaction();
-            return enqueueInNewTransaction(List.of(email)).getFirst();
+            return enqueueInNewTransaction(List.of(email), triggerOrWarning(true))
+                    .getFirst();
         }
-        nonAtomicSends.onSendInTransaction();
-        return inCurrentTransaction(1, connection -> store(requireDispatchedDatabase(connection), email));
+        return enqueueInCurrentTransaction(List.of(email)).getFirst();
     }
 
-    private List<UUID> storeAll(Connection connection, List<OutgoingEmail> emails) throws SQLException {
+    /** In an {@code @Async} method's own transaction, the emails also wait for its caller. */
+    private List<UUID> enqueueInCurrentTransaction(List<OutgoingEmail> emails) {
+        Optional<MethodTransaction> own =
+                AsyncCall.transactionOf(TransactionSynchronizationManager.getResource(dataSource));
+        Optional<Trigger> trigger = own.flatMap(MethodTransaction::trigger);
+        Stored stored = inCurrentTransaction(
+                emails.size() == 1 && trigger.isEmpty(),
+                connection -> storeAll(requireDispatchedDatabase(connection), emails, trigger));
+        stored.provisional().ifPresent(sends -> own.orElseThrow().add(sends));
+        return stored.ids();
+    }
+
+    private record Stored(List<UUID> ids, Optional<ProvisionalSends> provisional) {}
+
+    private Stored storeAll(Connection connection, List<OutgoingEmail> emails, Optional<Trigger> trigger)
+            throws SQLException {
+        Optional<ProvisionalSends> provisional = trigger.isPresent()
+                        && outbox instanceof JdbcMailOutbox jdbcOutbox
+                        && connections.isReachableInBackground(connection)
+                ? Optional.of(new ProvisionalSends(jdbcOutbox, trigger.get(), nonAtomicSends))
+                : Optional.empty();
+        if (trigger.isPresent() && provisional.isEmpty()) {
+            nonAtomicSends.onSendThatCannotWait();
+        }
         List<UUID> ids = new ArrayList<>();
         for (OutgoingEmail email : emails) {
-            ids.add(store(connection, email));
+            ids.add(store(connection, email, provisional));
         }
-        return ids;
+        return new Stored(ids, provisional);
     }
 
-    private UUID store(Connection connection, OutgoingEmail email) throws SQLException {
+    private UUID store(Connection connection, OutgoingEmail email, Optional<ProvisionalSends> provisional)
+            throws SQLException {
         try {
-            return outbox.enqueue(connection, email);
+            return provisional.isPresent()
+                    ? provisional.get().enqueue(connection, email)
+                    : outbox.enqueue(connection, email);
         } catch (SQLException e) {
             if (MISSING_TABLE.matcher(String.valueOf(e.getSQLState())).matches()) {
                 throw new InvalidDataAccessResourceUsageException(
@@ -98,14 +123,14 @@ public final class Enqueuer {
 
     /** Cancels a queued or dead email in the current transaction. */
     public boolean withdraw(UUID id) {
-        return inCurrentTransaction(1, connection -> outbox.withdraw(connection, id));
+        return inCurrentTransaction(true, connection -> outbox.withdraw(connection, id));
     }
 
-    private <T> T inCurrentTransaction(int calls, Work<T> work) {
+    private <T> T inCurrentTransaction(boolean isOneCall, Work<T> work) {
         requireTransaction();
         boolean mayCommit = TransactionStates.of(dataSource) != TransactionStates.State.OPEN && !mayHaveOuterWrites();
         T result = Objects.requireNonNull(jdbc.execute((Connection connection) ->
-                calls == 1 && outbox instanceof JdbcMailOutbox && connections.isKnown(connection)
+                isOneCall && outbox instanceof JdbcMailOutbox && connections.isKnown(connection)
                         ? callerTransaction.withOneCall(connection, work)
                         : callerTransaction.withSavepoint(connection, work)));
         TransactionSynchronizationManager.registerSynchronization(
@@ -144,7 +169,7 @@ public final class Enqueuer {
 
     /**
      * Existing code also sends outside transactions, in read-only ones, after a commit, and in transactions that manage
-     * no connection, such as those of JTA or a Spring Batch step. Those emails commit at once.
+     * no connection, such as those of JTA or a Spring Batch step. Those emails commit at once, and may then wait for a {@link Trigger}.
      */
     public void enqueueInCurrentOrNewTransaction(List<OutgoingEmail> emails) {
         if (emails.isEmpty()) {
@@ -152,46 +177,58 @@ public final class Enqueuer {
         }
         boolean hasConnection = threadConnection.isManaged() || threadConnection.isAnotherManaged();
         if (hasConnection && TransactionStates.isTransactionOpen() && !isReadOnly() && !hasEnded() && !isCommitted()) {
-            nonAtomicSends.onSendInTransaction();
-            inCurrentTransaction(emails.size(), connection -> storeAll(requireDispatchedDatabase(connection), emails));
+            enqueueInCurrentTransaction(emails);
             return;
+        }
+        Optional<Trigger> trigger = triggerOrWarning(hasConnection);
+        if (hasConnection) {
+            enqueueInNewTransaction(emails, trigger);
+        } else {
+            outsideJta.execute(() -> enqueueInNewTransaction(emails, trigger));
+        }
+    }
+
+    /** Returns what an email that commits by itself must wait for: a JTA transaction, or the caller of an {@code @Async} method. */
+    private Optional<Trigger> triggerOrWarning(boolean hasConnection) {
+        if (!hasConnection && connections.isInJta() && CallerOutcome.isAwaited()) {
+            return Trigger.ofThisThread(NonAtomicSends::callSite);
+        }
+        if (AsyncCall.isRunning()) {
+            return AsyncCall.undecided().map(AsyncCall::trigger);
         }
         if (!hasConnection && TransactionStates.isTransactionOpen()) {
             nonAtomicSends.onSendInOtherTransaction();
         } else {
             nonAtomicSends.onSendWithoutTransaction();
         }
-        if (hasConnection) {
-            enqueueInNewTransaction(emails);
-        } else {
-            outsideJta.execute(() -> enqueueInNewTransaction(emails));
-        }
+        return Optional.empty();
     }
 
-    private List<UUID> enqueueInNewTransaction(List<OutgoingEmail> emails) {
-        List<UUID> ids;
+    private List<UUID> enqueueInNewTransaction(List<OutgoingEmail> emails, Optional<Trigger> trigger) {
+        Stored stored;
         try {
             // After a commit, the thread still holds its connection.
             Optional<Connection> held = threadConnection.ifIdle();
             if (held.isPresent() && connections.isKnown(held.get())) {
-                ids = enqueueAndCommit(held.get(), emails);
+                stored = enqueueAndCommit(held.get(), emails, trigger);
             } else {
-                ids = connections.call(connection -> enqueueAndCommit(connection, emails));
+                stored = connections.call(connection -> enqueueAndCommit(connection, emails, trigger));
             }
         } catch (SQLException e) {
             throw new UncategorizedSQLException("Enqueueing an email", null, e);
         }
-        outbox.wakeUp();
-        return ids;
+        stored.provisional().ifPresentOrElse(ProvisionalSends::onCommit, outbox::wakeUp);
+        return stored.ids();
     }
 
-    private List<UUID> enqueueAndCommit(Connection connection, List<OutgoingEmail> emails) throws SQLException {
+    private Stored enqueueAndCommit(Connection connection, List<OutgoingEmail> emails, Optional<Trigger> trigger)
+            throws SQLException {
         boolean autoCommit = connection.getAutoCommit();
         connection.setAutoCommit(false);
         try {
-            List<UUID> ids = storeAll(connection, emails);
+            Stored stored = storeAll(connection, emails, trigger);
             connection.commit();
-            return ids;
+            return stored;
         } finally {
             reset(connection, autoCommit);
         }

@@ -3,6 +3,7 @@ package dev.bookpost.spring.internal.transaction;
 import dev.bookpost.persistence.jdbc.OwnConnections;
 import dev.bookpost.persistence.jdbc.ReadOnlyConnections;
 import dev.bookpost.persistence.jdbc.SessionProbe;
+import dev.bookpost.persistence.jdbc.SessionWrites;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -41,6 +43,10 @@ public final class OutboxConnections implements AutoCloseable {
     private final BooleanSupplier isInJta;
     private final boolean routes;
     private volatile boolean sendsFromPrimaryOnly;
+
+    // What the connection at startup has shown, if there was one.
+    private volatile @Nullable String startupUrl;
+    private volatile boolean countsEarlierWrites;
 
     /** Takes how many spare connections may be opened. */
     public OutboxConnections(DataSource application, int spareConnections, BooleanSupplier isInJta) {
@@ -76,7 +82,33 @@ public final class OutboxConnections implements AutoCloseable {
 
     /** Throws if the database is unavailable. */
     public void connect() throws SQLException {
-        getConnection().close();
+        try (Connection connection = getConnection()) {
+            startupUrl = connection.getMetaData().getURL();
+            countsEarlierWrites = !new SessionWrites(connection).startsAtZero();
+        }
+    }
+
+    /** Whether the outbox's own threads reach this connection's database. With a database for each tenant, they may not. */
+    boolean isReachableInBackground(Connection connection) throws SQLException {
+        String url = startupUrl;
+        return sendsFromPrimaryOnly
+                || (url == null ? !routes : url.equals(connection.getMetaData().getURL()));
+    }
+
+    /** Whether to read {@link SessionWrites#count} as a transaction begins. That must not make a lazy proxy choose a route too early. */
+    boolean needsWriteCountAtBegin() {
+        return countsEarlierWrites
+                && (Wrappers.unwrap(application, LazyConnectionDataSourceProxy.class)
+                                .isEmpty()
+                        || Wrappers.poolBehind(application)
+                                .getClass()
+                                .getSimpleName()
+                                .equals("HikariDataSource"));
+    }
+
+    /** Whether this thread is in a JTA transaction. */
+    boolean isInJta() {
+        return isInJta.getAsBoolean();
     }
 
     DataSource application() {

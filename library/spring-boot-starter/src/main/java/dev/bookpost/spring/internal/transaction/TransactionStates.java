@@ -1,9 +1,12 @@
 package dev.bookpost.spring.internal.transaction;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,11 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
 
     private static final ThreadLocal<Map<Object, State>> BY_HOLDER = ThreadLocal.withInitial(WeakHashMap::new);
 
+    /** The commits that this thread is in, innermost first. */
+    private static final ThreadLocal<Deque<Commit>> COMMITS = ThreadLocal.withInitial(ArrayDeque::new);
+
+    private record Commit(TransactionExecution transaction, List<Consumer<@Nullable Throwable>> listeners) {}
+
     /** Returns the state of this thread's transaction on the data source. */
     static State of(DataSource dataSource) {
         return BY_HOLDER.get().getOrDefault(TransactionSynchronizationManager.getResource(dataSource), State.UNKNOWN);
@@ -58,6 +66,7 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (bean instanceof AbstractPlatformTransactionManager manager && !AopUtils.isAopProxy(bean)) {
             List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+            listeners.removeIf(TransactionStates.class::isInstance); // several contexts may share a manager
             listeners.add(this); // the manager's own list may be unmodifiable
             manager.setTransactionExecutionListeners(listeners);
         }
@@ -75,6 +84,37 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
             BY_HOLDER.get().put(jdbc.getConnectionHolder(), State.OPEN);
             TransactionSynchronizationManager.registerSynchronization(new End(jdbc.getConnectionHolder()));
         }
+        if (failure == null
+                && transaction instanceof DefaultTransactionStatus status
+                && status.isNewSynchronization()
+                && !status.isReadOnly()) {
+            AsyncCall.undecided().ifPresent(call -> call.onBegin(status));
+        }
+    }
+
+    /** Passes the failure of the commit that this thread is in to the listener. Returns false if no such commit is known. */
+    static boolean afterCurrentCommit(Consumer<@Nullable Throwable> listener) {
+        Commit commit = COMMITS.get().peek();
+        return commit != null && commit.listeners().add(listener);
+    }
+
+    @Override
+    public void beforeCommit(TransactionExecution transaction) {
+        COMMITS.get().push(new Commit(transaction, new ArrayList<>()));
+    }
+
+    @Override
+    public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+        Deque<Commit> commits = COMMITS.get();
+        if (!commits.isEmpty() && commits.peek().transaction().equals(transaction)) {
+            commits.pop().listeners().forEach(listener -> listener.accept(failure));
+        }
+    }
+
+    /** A failed commit can end with this instead. */
+    @Override
+    public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+        afterCommit(transaction, failure);
     }
 
     /** Runs before the application's callbacks, but after the commit itself, during which JPA's entity listeners can still send. */

@@ -16,6 +16,7 @@ import dev.bookpost.domain.outbox.store.ClaimLimits;
 import dev.bookpost.domain.outbox.store.ClaimSource;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.domain.outbox.store.OutboxTransactions;
+import dev.bookpost.domain.outbox.store.ProvisionalRepository;
 import dev.bookpost.domain.outbox.store.RecipientTally;
 import dev.bookpost.domain.outbox.store.WaitRepository;
 import dev.bookpost.testkit.InMemoryOutbox;
@@ -247,6 +248,11 @@ class DatabaseOrRowTest {
         @Override
         public DeliveryRepository deliveries() {
             return store.deliveries();
+        }
+
+        @Override
+        public ProvisionalRepository provisional() {
+            return store.provisional();
         }
 
         @Override

@@ -145,10 +145,7 @@ class ChecklistOutageTest extends SpringHost {
         return context.getBean(JdbcMailOutbox.class);
     }
 
-    /**
-     * One transaction makes more calls than the executor can hold, but slowly enough for it to keep up. With
-     * {@code async-after-commit}, they would all reach it at the commit.
-     */
+    /** One transaction makes more calls than the executor can hold, but slowly enough for it to keep up. */
     private void inviteGuests() {
         ThreadPoolExecutor executor =
                 context.getBean(ThreadPoolTaskExecutor.class).getThreadPoolExecutor();

@@ -48,8 +48,7 @@ class ProductionChecklistTest extends SpringHost {
                         FULL))
                 .isEqualTo(List.of("PENDING"));
         assertThat(block(0))
-                .contains("bookpost.outbox.mail-sender=true") // SpringHost sets it too, and would hide its absence
-                .noneMatch(line -> line.contains("async-after-commit"));
+                .contains("bookpost.outbox.mail-sender=true"); // SpringHost sets it too, and would hide its absence
     }
 
     @Test
@@ -111,7 +110,6 @@ class ProductionChecklistTest extends SpringHost {
                 "spring.mail.port=" + server.port(),
                 "spring.mail.properties.mail.smtp.ssl.trust=localhost",
                 "bookpost.outbox.dispatch=false",
-                "bookpost.outbox.async-after-commit=true",
                 KEY,
                 "GMAIL_APP_PASSWORD=abcd efgh ijkl mnop",
                 "ALERT_WEBHOOK_URL="

@@ -44,7 +44,6 @@ class SwitchesTest {
             "dispatch", given -> OutboxProperties.of(given).dispatch(),
             "mail-sender", given -> OutboxProperties.of(given).mailSender(),
             "migrate", given -> OutboxProperties.of(given).migrate(),
-            "async-after-commit", given -> OutboxProperties.of(given).asyncAfterCommit(),
             "pipelining", given -> SendingProperties.of(given).pipelining(),
             "combine-recipients", given -> SendingProperties.of(given).combineRecipients(),
             "keep-subjects", given -> SendingProperties.of(given).keepSubjects(),

@@ -3,6 +3,8 @@ package dev.bookpost.tests.spring.databases;
 import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.spring.pools.PoolsContract;
 import dev.bookpost.tests.spring.transaction.CallerTransactionContract;
+import dev.bookpost.tests.spring.transaction.PlainConnectionContract;
+import dev.bookpost.tests.spring.transaction.RollbackContract;
 import dev.bookpost.tests.spring.transaction.XaTransactionContract;
 import org.junit.jupiter.api.Nested;
 
@@ -18,6 +20,22 @@ class StarterOnH2Test {
 
     @Nested
     class XaTransaction extends XaTransactionContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class PlainConnection extends PlainConnectionContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class Rollback extends RollbackContract {
         @Override
         protected String createDatabase() {
             return H2Database.inMemory();

@@ -12,6 +12,8 @@ import dev.bookpost.tests.spring.pools.PoolsContract;
 import dev.bookpost.tests.spring.pools.ReadOnlyPoolsContract;
 import dev.bookpost.tests.spring.pools.SpareConnectionsContract;
 import dev.bookpost.tests.spring.transaction.CallerTransactionContract;
+import dev.bookpost.tests.spring.transaction.PlainConnectionContract;
+import dev.bookpost.tests.spring.transaction.RollbackContract;
 import dev.bookpost.tests.spring.transaction.XaTransactionContract;
 import dev.bookpost.tests.upgrade.ReleasedTables;
 import java.sql.SQLException;
@@ -40,6 +42,22 @@ abstract class StarterOnMysqlServers {
 
     @Nested
     class XaTransaction extends XaTransactionContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class PlainConnection extends PlainConnectionContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Rollback extends RollbackContract {
         @Override
         protected String createDatabase() {
             return server().createDatabase();

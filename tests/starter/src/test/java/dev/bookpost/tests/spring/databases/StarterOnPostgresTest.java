@@ -13,6 +13,8 @@ import dev.bookpost.tests.spring.pools.PoolsContract;
 import dev.bookpost.tests.spring.pools.ReadOnlyPoolsContract;
 import dev.bookpost.tests.spring.pools.SpareConnectionsContract;
 import dev.bookpost.tests.spring.transaction.CallerTransactionContract;
+import dev.bookpost.tests.spring.transaction.PlainConnectionContract;
+import dev.bookpost.tests.spring.transaction.RollbackContract;
 import dev.bookpost.tests.spring.transaction.XaTransactionContract;
 import dev.bookpost.tests.store.StoreFixture;
 import dev.bookpost.tests.upgrade.ReleasedDatabase;
@@ -42,6 +44,22 @@ class StarterOnPostgresTest {
         @Override
         protected String createDatabase() {
             return TestDatabase.createEmpty("xa_transaction");
+        }
+    }
+
+    @Nested
+    class PlainConnection extends PlainConnectionContract {
+        @Override
+        protected String createDatabase() {
+            return TestDatabase.createEmpty("plain_connection");
+        }
+    }
+
+    @Nested
+    class Rollback extends RollbackContract {
+        @Override
+        protected String createDatabase() {
+            return Sql.emptyDatabase().url();
         }
     }
 

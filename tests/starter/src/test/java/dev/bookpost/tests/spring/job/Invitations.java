@@ -30,7 +30,6 @@ public class Invitations {
 
     /** The values of the property {@code job.invitations}. */
     public enum Setup {
-        BOUNDED,
         CALLER_RUNS,
         VIRTUAL_THREADS,
         /** The transaction runs on the executor's only thread, so waiting for room would never end. */
@@ -76,15 +75,13 @@ public class Invitations {
         ThreadPoolTaskExecutor executor = new ThreadPoolTaskExecutor();
         executor.setMaxPoolSize(setup == Setup.ON_THE_EXECUTOR ? 1 : 3);
         executor.setQueueCapacity(11);
-        if (setup == Setup.CALLER_RUNS) {
-            executor.setRejectedExecutionHandler(new ThreadPoolExecutor.CallerRunsPolicy());
-        }
+        executor.setRejectedExecutionHandler(new ThreadPoolExecutor.CallerRunsPolicy());
         return executor;
     }
 
     @Bean
     ApplicationRunner invite(Inviter inviter, PlatformTransactionManager manager, TaskExecutor taskExecutor) {
-        CountDownLatch done = new CountDownLatch(PEOPLE);
+        CountDownLatch done = new CountDownLatch(2 * PEOPLE);
         Runnable transactions = () -> List.of("rollback", "commit")
                 .forEach(outcome -> new TransactionTemplate(manager).executeWithoutResult(status -> {
                     recipients(outcome).forEach(address -> inviter.invite(address, done));

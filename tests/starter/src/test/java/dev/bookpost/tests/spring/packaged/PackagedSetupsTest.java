@@ -219,14 +219,13 @@ class PackagedSetupsTest extends PackagedJobFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {OLDEST, NEWEST})
-    void async_mail_methods_can_wait_for_the_commit(String boot) throws IOException, InterruptedException {
+    void async_mail_methods_send_nothing_after_a_rollback(String boot) throws IOException, InterruptedException {
         resolve(boot, "jdbc");
 
         String log = run(
                 true,
                 List.of(
                         QUEUE,
-                        "bookpost.outbox.async-after-commit=true",
                         "bookpost.outbox.shutdown-wait=2m",
                         "spring.mail.host=127.0.0.1",
                         "spring.mail.port=" + server.port(),
@@ -234,7 +233,7 @@ class PackagedSetupsTest extends PackagedJobFixture {
                         "spring.main.sources=" + AsyncSignUps.class.getName(),
                         "job.sign-ups=true"));
 
-        assertThat(log).contains("55 members", AsyncSignUps.MAILERS + " start after");
+        assertThat(log).contains("55 members", "plain.welcome was not sent");
         assertThat(server.recipients()).containsExactlyInAnyOrderElementsOf(AsyncSignUps.committedRecipients());
     }
 
@@ -249,8 +248,6 @@ class PackagedSetupsTest extends PackagedJobFixture {
             String log = run(
                     true,
                     sendingFrom(Invitations.class),
-                    "bookpost.outbox.async-after-commit=true",
-                    "bookpost.outbox.async-beans=inviter",
                     "spring.datasource.url=" + h2(), // the first run migrates it, which takes two connections
                     "spring.datasource.hikari.maximum-pool-size=" + (setup == Invitations.Setup.FULL_POOL ? 1 : 5),
                     "job.invitations=" + setup);

@@ -25,7 +25,6 @@ import dev.bookpost.tests.spring.transaction.TransactionHost.Kind;
 import dev.bookpost.tests.store.StoreFixture;
 import java.lang.reflect.Method;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.EnumMap;
 import java.util.List;
@@ -432,54 +431,6 @@ public abstract class CallerTransactionContract extends StoreFixture {
             pool.close();
             manager.close();
         }
-    }
-
-    /** This is what docs/transactions.md says about JDBC. */
-    @Test
-    void on_a_plain_connection_a_caught_error_keeps_the_order_and_stores_no_recipient() throws SQLException {
-        for (OutgoingEmail email : List.of(
-                welcome(ANN),
-                welcome(ANN).dedupKey("one"),
-                welcome(ANN).cc("bob@mail.example"),
-                welcome(ANN).cc("bob@mail.example").dedupKey("two"))) {
-            Throwable thrown;
-            int statement = 0;
-            do {
-                database.empty();
-                try (Connection connection = hosts.get(Kind.JDBC).pool.getConnection()) {
-                    Jdbc.query(connection, "insert into shop_order values (" + ++order + ")");
-                    thrown = new Injection(Failure.ERROR, ++statement).during(() -> outbox.enqueue(connection, email));
-                    connection.commit();
-                }
-                assertThat(isOrderCommitted()).as("statement %d", statement).isTrue();
-                assertThat(database.emailsTo(ANN)).as("statement %d", statement).isEqualTo(thrown == null ? 1 : 0);
-            } while (thrown != null);
-            assertThat(statement).isGreaterThan(1);
-        }
-    }
-
-    @Test
-    void an_order_commits_after_its_email_has_met_a_lock_timeout() throws SQLException {
-        UUID queued = commit(welcome("bob@mail.example"));
-        try (Connection blocker = begin();
-                Connection connection = DriverManager.getConnection(database.url)) {
-            outbox.enqueue(blocker, welcome(ANN).dedupKey("order"));
-            outbox.withdraw(blocker, queued);
-            Jdbc.query(
-                    connection,
-                    database.url.startsWith("jdbc:m") ? "set innodb_lock_wait_timeout = 1" : "set lock_timeout = 50");
-            connection.setAutoCommit(false);
-            Jdbc.query(connection, "insert into shop_order values (" + ++order + ")");
-
-            assertThatThrownBy(() -> outbox.enqueue(connection, welcome(ANN).dedupKey("order")))
-                    .isInstanceOf(SQLException.class);
-            assertThatThrownBy(() -> outbox.withdraw(connection, queued)).isInstanceOf(SQLException.class);
-            connection.commit();
-            blocker.rollback();
-        }
-
-        assertThat(isOrderCommitted()).isTrue();
-        assertThat(database.emailsTo(ANN)).isZero();
     }
 
     /** The recipes in docs/transactions.md. */

@@ -7,11 +7,13 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.spring.MailOutboxCustomizer;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.spring.job.Invitation;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.narayana.NarayanaTransactionIntegration;
 import jakarta.persistence.EntityManagerFactory;
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -83,7 +85,7 @@ public final class TransactionHost implements AutoCloseable {
         var factory = new LocalContainerEntityManagerFactoryBean();
         factory.setDataSource(pool);
         factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-        factory.setManagedTypes(PersistenceManagedTypes.of());
+        factory.setManagedTypes(PersistenceManagedTypes.of(Invitation.class.getName()));
         factory.afterPropertiesSet();
         entityManagers = factory.getObject();
         return new JpaTransactionManager(entityManagers);
@@ -91,12 +93,17 @@ public final class TransactionHost implements AutoCloseable {
 
     /** Starts the starter, which sends only when it is asked to. */
     public ConfigurableApplicationContext start(MailGateway gateway) {
+        return start(gateway, List.of(), "bookpost.outbox.dispatch=false");
+    }
+
+    ConfigurableApplicationContext start(MailGateway gateway, List<Class<?>> configurations, String property) {
         var context = new AnnotationConfigApplicationContext();
-        TestPropertyValues.of(
-                        "bookpost.outbox.mail-sender=true",
-                        "bookpost.outbox.dispatch=false",
-                        "bookpost.outbox.from=hello@shop.example")
+        TestPropertyValues.of("bookpost.outbox.mail-sender=true", "bookpost.outbox.from=hello@shop.example", property)
                 .applyTo(context);
+        configurations.forEach(context::register);
+        if (entityManagers != null) {
+            context.getBeanFactory().registerSingleton("entityManagerFactory", entityManagers);
+        }
         context.getBeanFactory().registerSingleton("dataSource", pool);
         context.registerBean(PlatformTransactionManager.class, () -> manager);
         context.registerBean(MailOutboxCustomizer.class, () -> builder -> builder.gateway(gateway));
