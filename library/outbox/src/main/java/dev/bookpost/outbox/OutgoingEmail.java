@@ -371,8 +371,7 @@ public final class OutgoingEmail {
                         retriesRefused,
                         sensitive,
                         contentKey,
-                        Map.of(),
-                        null),
+                        Map.of()),
                 contentKey);
     }
 }

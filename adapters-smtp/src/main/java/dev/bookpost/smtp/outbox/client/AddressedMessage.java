@@ -37,8 +37,7 @@ record AddressedMessage(
                 envelope.retriesRefused(),
                 envelope.sensitive(),
                 envelope.sharedId(),
-                envelope.trace(),
-                envelope.pendingKey());
+                envelope.trace());
         return new AddressedMessage(message, recipient, changed, combined);
     }
 

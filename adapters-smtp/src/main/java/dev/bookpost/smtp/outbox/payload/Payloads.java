@@ -122,7 +122,6 @@ public final class Payloads {
             json.writeStringField(header.getKey(), header.getValue());
         }
         json.writeEndObject();
-        json.writeStringField("pendingKey", envelope.pendingKey());
     }
 
     /** Returns the message in a payload. */
@@ -189,8 +188,7 @@ public final class Payloads {
                     envelope.isTrue("retriesRefused"),
                     envelope.isTrue("sensitive"),
                     sharedId == null ? null : UUID.fromString(sharedId),
-                    envelope.map("trace"),
-                    envelope.string("pendingKey"));
+                    envelope.map("trace"));
         } catch (IllegalArgumentException e) {
             throw new IOException("The payload's sharedId is not a UUID", e);
         }

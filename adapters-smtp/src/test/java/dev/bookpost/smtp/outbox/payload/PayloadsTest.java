@@ -51,9 +51,9 @@ class PayloadsTest {
     @Test
     void an_envelope_is_written_as_a_mapper_would_and_read_back() throws IOException {
         for (Envelope envelope : List.of(
-                new Envelope("Ann@example.com", "<>", true, false, false, new UUID(1, 2), Map.of("mime", "?"), null),
-                new Envelope(null, null, false, true, false, null, Map.of(), null),
-                new Envelope(null, null, false, false, true, null, Map.of(), "a2V5"))) {
+                new Envelope("Ann@example.com", "<>", true, false, false, new UUID(1, 2), Map.of("mime", "?")),
+                new Envelope(null, null, false, true, false, null, Map.of()),
+                new Envelope(null, null, false, false, true, null, Map.of()))) {
             String json = Payloads.write(envelope);
             String payload = "{\"message\":{\"mime\":\"AQI=\"}," + json.substring(1);
 
@@ -96,5 +96,17 @@ class PayloadsTest {
         Mail mail = stored(("{'message':{},'envelope':" + json).replace('\'', '"'));
 
         assertThatIOException().isThrownBy(() -> Payloads.envelopeOf(mail));
+    }
+
+    /** Release 0.12 reads an envelope with a strict mapper when it resends an email. */
+    @Test
+    void a_pending_key_adds_no_field_to_the_envelope() throws IOException {
+        String json = Payloads.write(Envelope.EMPTY.withPendingKey("order:1").withTrace(Map.of("traceparent", "00")));
+
+        assertThat(new JsonMapper().readTree(json).get("envelope").fieldNames())
+                .toIterable()
+                .containsExactly(
+                        "recipient", "sender", "keepsMessageId", "retriesRefused", "sensitive", "sharedId", "trace");
+        assertThat(json).contains(Envelope.PENDING_KEY, "traceparent");
     }
 }

@@ -2,6 +2,7 @@ package dev.bookpost.application.outbox.blame;
 
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.contents.Envelope;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -23,7 +24,7 @@ public final class PayloadFields {
     private static final Pattern ENVELOPE_SENDER = Pattern.compile("\"sender\": ?\"([^\"]*)");
     private static final Pattern SHARED_ID = Pattern.compile("\"sharedId\": ?\"([^\"]*)");
     private static final Pattern RETRIES_REFUSED = Pattern.compile("\"retriesRefused\": ?true");
-    private static final Pattern PENDING_KEY = Pattern.compile("\"pendingKey\": ?\"([^\"]*)");
+    private static final Pattern PENDING_KEY = Pattern.compile("\"" + Envelope.PENDING_KEY + "\": ?\"([^\"]*)");
     private static final Pattern NAMES_RECIPIENTS = Pattern.compile("\"name\": ?\"To\", ?\"value\"|\"mime\": ?\"");
 
     /** What makes an envelope sender differ for each recipient, as in bounce+ann=mail.example@shop.example. */
@@ -81,12 +82,12 @@ public final class PayloadFields {
         }
     }
 
-    /** See {@link dev.bookpost.domain.outbox.contents.Envelope#retriesRefused}. The envelope is never encrypted. */
+    /** See {@link Envelope#retriesRefused}. The envelope is never encrypted. */
     public static boolean retriesRefusedAddress(Mail mail) {
         return RETRIES_REFUSED.matcher(mail.contents()).find(endOfMessage(mail));
     }
 
-    /** See {@link dev.bookpost.domain.outbox.contents.Envelope#pendingKey}. */
+    /** See {@link Envelope#PENDING_KEY}. */
     public static Optional<String> pendingKeyOf(Mail mail) {
         return Optional.of(inEnvelope(PENDING_KEY, mail))
                 .filter(encoded -> !encoded.isEmpty())
