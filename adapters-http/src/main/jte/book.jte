@@ -19,7 +19,7 @@
 !{var when = times.moment(slot.start(), page.now());}
 !{var held = choice.held();}
 !{var course = choice.course();}
-!{var title = page.text(lacksPass && page.member().isPresent() ? "book.pass.title" : choice.offersWaitlist() ? "waitlist.full" : moving == null ? "book.title" : choice.isHeldSeat() ? "move.held" : "move.title");}
+!{var title = page.text(lacksPass && page.member().isPresent() ? "book.pass.title" : choice.waiting().isPresent() ? "waitlist.own" : choice.offersWaitlist() ? "waitlist.full" : moving == null ? "book.title" : choice.isHeldSeat() ? "move.held" : "move.title");}
 @template.layout(page = page, title = title, preview = moving == null ? LinkPreview.of(page, resource) : null, content = @`
   <div class="stack loose">
     <h1>${title}</h1>
@@ -69,7 +69,7 @@
             @else
               @template.member(page = page)
             @endif
-            @template.note(form = form)
+            @if(choice.waiting().isEmpty() || booksCourse)@template.note(form = form)@endif
           @elseif(!moving.isOwn())
             <p>${page.text("group.member")}: <strong>${page.name(moving.member())}</strong></p>
           @elseif(resource.approval() == Approval.MANUAL && !page.runsDesk() && !choice.isHeldSeat())
@@ -84,7 +84,13 @@
             </div>
           @endif
           @if(pass.isPresent())<p>${page.text(booksCourse ? "course.visit" : "book.pass.use")} ${page.text("book.pass.balance", pass.get().remaining(), pass.get().visits())}</p>@endif
-          @if(choice.offersWaitlist())
+          @if(choice.waiting().isPresent())
+            <div class="panel wait stack tight">
+              <p><strong>${page.text("waitlist.position", choice.waiting().get().position())}</strong></p>
+              <p>${page.text("waitlist.text")}</p>
+              <p><a href="${page.base()}/bookings">${page.text("nav.bookings")}</a></p>
+            </div>
+          @elseif(choice.offersWaitlist())
             <div class="stack">
               <button class="${booksCourse ? "full" : "go full"}" name="waitlist" value="1">${page.text("waitlist.join")}</button>
               <p class="soft small">${page.text("waitlist.text")}</p>

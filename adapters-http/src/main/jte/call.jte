@@ -47,10 +47,11 @@
     @endif
     <div class="field"><label for="resource">${page.text("schedule.what")}</label>
       <select id="resource" name="resource">
+        !{var resources = day.agendas().stream().map(agenda -> agenda.resource()).toList();}
         @for(var agenda : day.agendas())
           !{var id = agenda.resource().id().toString();}
           @if(!agenda.resource().archived() && !new ResourceDays(page, agenda.resource()).hasEnded())
-            <option value="${id}" selected="${form.typed("resource").equals(id)}">${page.text(agenda.resource().name())}</option>
+            <option value="${id}" selected="${form.typed("resource").equals(id)}">${new ResourceDays(page, agenda.resource()).nameAmong(resources)}</option>
           @endif
         @endfor
       </select>

@@ -6,7 +6,7 @@
 !{var page = booked.page();}
 !{var booking = booked.booking();}
 !{var own = booked.isOwn();}
-!{var status = own ? booking.state().status() : "CONFIRMED";}
+!{var status = !own ? "CONFIRMED" : booking.details().offered() ? "OFFERED" : booking.state().status().name();}
 !{var title = own ? page.text("cancel." + status) : page.text("cancel.member", page.name(booked.member()));}
 !{var policy = booked.policy();}
 !{var cancelUntil = policy.freeUntil();}

@@ -21,11 +21,14 @@
         <p class="panel ok" role="status">${page.text("group.cancelled", Integer.valueOf(group.form().typed("cancelled")))}</p>
       @endif
     </div>
+    !{var newTime = group.newTimeText();}
+    @if(group.wasRescheduled())
+      <p class="panel wait">${newTime.isEmpty() ? page.text("moves.title") + "." : newTime} <a href="${page.base()}/studio/resources/${resource.id().toString()}">${page.text("moves.open")}</a></p>
+    @elseif(!newTime.isEmpty())
+      <p class="panel wait">${newTime} ${page.text("group.moved.desk")}</p>
+    @endif
     @if(group.closedBookings() > 0 && page.runsDesk())@template.closedoffer(group = group)@endif
     @if(!group.teacher().otherTimes().isEmpty())@template.teachertimes(group = group)@endif
-    @if(group.wasRescheduled())
-      <p class="panel wait">${page.text("moves.title")}. <a href="${page.base()}/studio/resources/${resource.id().toString()}">${page.text("moves.open")}</a></p>
-    @endif
     @template.calls(page = page, filter = group.filter(), back = group.path())
     @if(group.isRegisterClosed() && group.form().problem() == null)<p class="soft small">${page.text("group.register.closed")}</p>@endif
     @if(group.offersAdding())@template.classadd(group = group)@endif

@@ -38,7 +38,7 @@
       <tbody>
         @for(var row : view.report().resources())
           <tr>
-            <th scope="row">${row.name()}</th><td>${row.figures().bookings()}</td><td>${row.figures().occupancy()}%</td>
+            <th scope="row">${view.name(row)}</th><td>${row.figures().bookings()}</td><td>${row.figures().occupancy()}%</td>
             <td>${row.figures().noShows()}</td><td class="opt">${row.figures().lateCancellations()}</td>
           </tr>
         @endfor

@@ -19,6 +19,12 @@
   !{var obstacle = new ResourceDays(page, resource).obstacle();}
   @if(!obstacle.isEmpty() && form.faults().isEmpty())<p class="panel wait">${obstacle}</p>@endif
   @template.leftbehind(page = page, resource = resource, left = settings.leftBehind())
+  @for(var offer : settings.passOffers())
+    <form class="panel stack" method="post" action="${page.base()}/studio/resources/${resource.id().toString()}/passes">
+      <p>${page.text("settings.passes", offer.passes(), new ResourceDays(page, offer.earlier()).nameWithDays())}</p>
+      <div><button name="from" value="${offer.earlier().id().toString()}">${page.text("settings.passes.button")}</button></div>
+    </form>
+  @endfor
 `, above = @`
   @if(isNew)
     <input type="hidden" name="key" value="${form.key()}" autocomplete="off">

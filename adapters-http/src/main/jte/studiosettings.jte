@@ -11,6 +11,16 @@
   <p class="line"><a href="#studio">${page.text("settings.studio.link")}</a><a href="#closures">${page.text("setting.closures")}</a></p>
 `, list = @`
   @if("announced".equals(settings.saved()))<p class="panel" role="status">${page.text("done.announced")}</p>@endif
+  @if(!settings.inOtherZone().isEmpty())
+    <div class="panel stack tight">
+      <p>${page.text("settings.zone.others", page.times(page.studio().zone()).place())}</p>
+      <ul class="stack tight">
+        @for(var resource : settings.inOtherZone())
+          <li><a href="${path}${resource.id().toString()}#timeZone">${new ResourceDays(page, resource).nameAmong(settings.resources())}</a> · ${page.times(resource.rules().zone()).place()}</li>
+        @endfor
+      </ul>
+    </div>
+  @endif
   @template.newdetails(page = page, action = "/studio/details")
   @if(!settings.resources().isEmpty())
     <ul class="rows">

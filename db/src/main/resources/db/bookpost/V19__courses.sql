@@ -1,8 +1,11 @@
--- The previous release ignores both columns, and keeps them when it saves a resource or a booking's terms.
+-- The previous release ignores these columns, and keeps them when it saves a resource or a booking's terms.
 alter table resource add column course boolean not null default false;
 
 -- True for the date that a newcomer holds, if confirming her address also books the rest of its course.
 alter table booking_terms add column holds_course boolean not null default false;
+
+-- True for an offer from a waitlist that its member declined.
+alter table booking_terms add column offer_declined boolean not null default false;
 
 -- The previous release infers that a class is a course: it has both days, less than 52 weeks apart, and at most 12 open dates of each
 -- weekly time. Each such class is marked, unless all its sessions are on one day. The times below are local.

@@ -6,6 +6,7 @@ import static dev.bookpost.persistence.generated.Tables.BOOKING_NOTICE;
 import static dev.bookpost.persistence.generated.Tables.MEMBER;
 import static dev.bookpost.persistence.generated.Tables.MEMBER_CALL;
 import static dev.bookpost.persistence.generated.Tables.RESOURCE_REVISION;
+import static dev.bookpost.persistence.generated.Tables.TEACHER_SUBSTITUTION;
 import static dev.bookpost.persistence.studio.JooqCallRepository.IS_LIVE;
 
 import dev.bookpost.domain.studio.booking.Attendance;
@@ -14,6 +15,7 @@ import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.notice.CallRepository.Topic;
 import dev.bookpost.domain.studio.notice.NoticeRepository;
+import dev.bookpost.domain.studio.notice.NoticeRepository.BookedTime;
 import dev.bookpost.domain.studio.notice.NoticeRepository.Edit;
 import dev.bookpost.domain.studio.notice.NoticeRepository.Known;
 import dev.bookpost.domain.studio.time.Slot;
@@ -129,6 +131,17 @@ record JooqNoticeRepository(DSLContext db) implements NoticeRepository {
                         MEMBER_CALL.BOOKING_ID.eq(DSL.any(bookingIds.toArray(UUID[]::new))),
                         JooqCallRepository.CALLED_OFF_WITHOUT_EMAIL)
                 .fetchSet(MEMBER_CALL.BOOKING_ID);
+    }
+
+    @Override
+    public boolean hasChangesOrSubstitute(Booking booking, Instant start) {
+        Condition hasSubstitute = DSL.exists(DSL.selectOne()
+                .from(TEACHER_SUBSTITUTION)
+                .where(
+                        TEACHER_SUBSTITUTION.RESOURCE_ID.eq(BOOKING.RESOURCE_ID),
+                        TEACHER_SUBSTITUTION.STARTS_AT.le(start),
+                        TEACHER_SUBSTITUTION.ENDS_AT.gt(start)));
+        return db.fetchExists(BOOKING_AND_RECORDS, BOOKING.ID.eq(booking.id()), HAS_CHANGES.or(hasSubstitute));
     }
 
     @Override

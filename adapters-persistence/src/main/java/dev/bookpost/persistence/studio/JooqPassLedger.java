@@ -4,6 +4,7 @@ import static dev.bookpost.persistence.generated.Tables.BOOKING;
 import static dev.bookpost.persistence.generated.tables.MemberPass.MEMBER_PASS;
 import static dev.bookpost.persistence.studio.JooqPassRepository.USED;
 
+import dev.bookpost.application.studio.importing.ImportLine.Balance;
 import dev.bookpost.domain.studio.pass.Pass;
 import dev.bookpost.domain.studio.pass.PassLedger;
 import dev.bookpost.persistence.generated.tables.MemberPass;
@@ -54,6 +55,18 @@ record JooqPassLedger(DSLContext db) implements PassLedger {
                         MEMBER_PASS.ID)
                 .limit(limit)
                 .offset(offset)
+                .fetch(JooqPassRepository::toPass);
+    }
+
+    @Override
+    public List<Pass> validOnlyFor(UUID resourceId, UUID otherId, LocalDate today) {
+        return db.select(MEMBER_PASS.fields())
+                .select(USED)
+                .from(MEMBER_PASS)
+                .where(DSL.val(resourceId).eq(DSL.any(MEMBER_PASS.RESOURCE_IDS)))
+                .and(DSL.val(otherId).ne(DSL.all(MEMBER_PASS.RESOURCE_IDS)))
+                .andNot(MEMBER_PASS.REVOKED)
+                .andNot(endsBefore(MEMBER_PASS, today))
                 .fetch(JooqPassRepository::toPass);
     }
 

@@ -4,10 +4,13 @@ import static dev.bookpost.persistence.generated.Tables.WAITLIST_REQUEST;
 
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.waitlist.WaitlistRequestRepository;
+import dev.bookpost.domain.studio.waitlist.WaitlistRequestRepository.WaitlistRequest;
 import dev.bookpost.persistence.generated.tables.records.WaitlistRequestRecord;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 
@@ -48,5 +51,18 @@ record JooqWaitlistRequestRepository(DSLContext db) implements WaitlistRequestRe
         db.deleteFrom(WAITLIST_REQUEST)
                 .where(WAITLIST_REQUEST.MEMBER_ID.eq(memberId))
                 .execute();
+    }
+
+    @Override
+    public void move(UUID resourceId, Function<Slot, Optional<Slot>> newTime) {
+        Condition ofResource = WAITLIST_REQUEST.RESOURCE_ID.eq(resourceId);
+        for (WaitlistRequestRecord row : db.fetch(WAITLIST_REQUEST, ofResource)) {
+            newTime.apply(new Slot(row.getStartsAt(), row.getEndsAt()))
+                    .ifPresent(slot -> db.update(WAITLIST_REQUEST)
+                            .set(WAITLIST_REQUEST.STARTS_AT, slot.start())
+                            .set(WAITLIST_REQUEST.ENDS_AT, slot.end())
+                            .where(ofResource, WAITLIST_REQUEST.MEMBER_ID.eq(row.getMemberId()))
+                            .execute());
+        }
     }
 }

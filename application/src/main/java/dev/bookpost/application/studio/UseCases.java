@@ -37,6 +37,7 @@ import dev.bookpost.application.studio.notice.Announcements;
 import dev.bookpost.application.studio.notice.Calls;
 import dev.bookpost.application.studio.notice.CurrentDetails;
 import dev.bookpost.application.studio.notice.Subscriptions;
+import dev.bookpost.application.studio.pass.NextTerm;
 import dev.bookpost.application.studio.pass.Passes;
 import dev.bookpost.application.studio.report.MonthlyReports;
 import dev.bookpost.application.studio.resource.Branding;
@@ -82,6 +83,7 @@ public final class UseCases {
     private final AttendanceRegister attendance;
     private final RegisterCorrections corrections;
     private final Passes passes;
+    private final NextTerm nextTerm;
     private final BookingSummaries summaries;
     private final Timetable timetable;
     private final SlotSearch slotSearch;
@@ -138,6 +140,7 @@ public final class UseCases {
         attendance = new AttendanceRegister(transactions, lifecycle, clock);
         corrections = new RegisterCorrections(transactions, lifecycle);
         passes = new Passes(transactions);
+        nextTerm = new NextTerm(transactions, clock);
         summaries = new BookingSummaries(transactions, clock);
         timetable = new Timetable(transactions, lifecycle, clock);
         slotSearch = new SlotSearch(transactions, clock);
@@ -253,6 +256,10 @@ public final class UseCases {
 
     public RegisterCorrections corrections() {
         return corrections;
+    }
+
+    public NextTerm nextTerm() {
+        return nextTerm;
     }
 
     public Passes passes() {

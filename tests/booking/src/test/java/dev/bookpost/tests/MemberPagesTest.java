@@ -72,8 +72,9 @@ class MemberPagesTest {
         String list = LESSON + "?" + move.substring(1) + day;
         assertThat(browser.open(path)).contains(list);
         assertThat(browser.open(list))
-                .contains("Choose a new time", "book?start=" + at(18)) // it may overlap itself
+                .contains("Choose a new time", "book?start=" + at(19)).doesNotContain("book?start=" + at(18))
                 .contains("\"day on\"><h3>Mon").containsPattern(day + "\"[^>]*>80 min");
+        assertThat(browser.open(list + "&minutes=80")).contains("book?start=" + at(18)); // it may overlap itself
         assertThat(browser.open(time)).contains("18:00 – 18:50", "18:00 – 19:20").doesNotContain("has to approve");
         assertThat(browser.send(time)).contains("18:00 – 19:20");
 

@@ -29,9 +29,13 @@ class SettingsPagesTest {
 
     @Test
     void an_owner_sets_up_a_class_and_members_can_book_exactly_its_free_times() {
-        String saved = fillIn(
-                RESOURCES + "/new", "names.en=Yoga for twelve", "capacity=12", "lengths=50", "hours.mon=7-9:50, 18~20",
-                "hours.tue=휴무", "hours.wed=０７：００－０８：００", "hours.thu=", "hours.fri=");
+        String[] fields = {
+            "accepted=", "names.en=Yoga for twelve", "capacity=12", "lengths=50", "hours.mon=7-9:50, 18~20",
+            "hours.tue=휴무", "hours.wed=０７：００－０８：００", "hours.thu=", "hours.fri="};
+        String warning = fillIn(RESOURCES + "/new", fields);
+        assertThat(warning).contains("Wednesday 07:00 ends at 07:50, not at 08:00");
+        fields[0] += Browser.valueOf("accepted", warning);
+        String saved = fillIn(RESOURCES + "/new", fields);
         assertThat(saved).contains("Saved.", "value=\"07:00-09:50, 18:00-20:00\"", "value=\"07:00-08:00\"");
         String path = operator.path().replaceFirst("\\?.*", "");
         String forMembers = path.replace("/studio", "");

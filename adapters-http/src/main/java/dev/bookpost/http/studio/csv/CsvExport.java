@@ -12,7 +12,6 @@ import dev.bookpost.domain.studio.booking.Visit;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.member.MemberFilter;
 import dev.bookpost.domain.studio.pass.Pass;
-import dev.bookpost.domain.studio.text.Localized;
 import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.http.outbox.console.list.SpreadsheetText;
 import dev.bookpost.http.server.ListFilters;
@@ -76,7 +75,7 @@ public record CsvExport(UseCases useCases, Member reader, Texts texts) {
 
     private void printMembers(CSVPrinter csv, List<Member> batch) throws IOException {
         Map<UUID, List<Pass>> balances = useCases.exports().balances(reader, batch);
-        Map<UUID, Localized> resources = useCases.exports().resourceNames(reader);
+        Map<UUID, String> resources = useCases.exports().resourceNames(reader, texts);
         for (Member member : batch) {
             List<Pass> passes = balances.getOrDefault(member.id(), List.of());
             print(
@@ -91,9 +90,7 @@ public record CsvExport(UseCases useCases, Member reader, Texts texts) {
                     cell(
                             passes,
                             pass -> pass.resourceIds().stream()
-                                    .map(id -> requireNonNull(resources.get(id))
-                                            .in(texts.locale())
-                                            .replaceAll("[;|]", " "))
+                                    .map(id -> requireNonNull(resources.get(id)).replaceAll("[;|]", " "))
                                     .collect(Collectors.joining("; "))));
         }
     }
@@ -120,6 +117,7 @@ public record CsvExport(UseCases useCases, Member reader, Texts texts) {
     }
 
     private void printBookings(CSVPrinter csv, Page<Visit> batch) throws IOException {
+        Map<UUID, String> resources = useCases.exports().resourceNames(reader, texts);
         for (Visit visit : batch.items()) {
             Booking booking = visit.booking();
             Member member = visit.member();
@@ -129,7 +127,7 @@ public record CsvExport(UseCases useCases, Member reader, Texts texts) {
                     LOCAL_TIME.format(booking.slot().start().atZone(zone)),
                     LOCAL_TIME.format(booking.slot().end().atZone(zone)),
                     zone.getId(),
-                    visit.resource().name().in(texts.locale()),
+                    requireNonNull(resources.get(booking.resourceId())),
                     member.name(),
                     member.emailText(),
                     member.phone(),

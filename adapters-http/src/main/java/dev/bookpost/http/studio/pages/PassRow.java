@@ -48,7 +48,7 @@ public record PassRow(Page page, Pass pass, List<Resource> resources) {
                 ? page.text("pass.unlimited")
                 : page.text("until", times.format("day.year", pass.validUntil()));
         String names = resources.stream()
-                .map(resource -> new ResourceDays(page, resource).nameAmong(resources))
+                .map(resource -> new ResourceDays(page, resource).nameWithDays())
                 .collect(Collectors.joining(", "));
         return page.join(from, until, names);
     }

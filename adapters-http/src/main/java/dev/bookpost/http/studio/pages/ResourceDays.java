@@ -1,6 +1,7 @@
 package dev.bookpost.http.studio.pages;
 
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.booking.ResourceNames;
 import dev.bookpost.domain.studio.hours.DayRange;
 import dev.bookpost.domain.studio.hours.TimeRules;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
@@ -83,12 +84,14 @@ public record ResourceDays(Page page, Resource resource) {
     }
 
     /** Returns the name, with the days if another of these resources has the same name. */
-    String nameAmong(List<Resource> resources) {
+    public String nameAmong(List<Resource> resources) {
+        return ResourceNames.namesakes(resource, resources).isEmpty() ? page.text(resource.name()) : nameWithDays();
+    }
+
+    /** Returns the name, with the days if it has any. */
+    public String nameWithDays() {
         String name = page.text(resource.name());
-        long namesakes = resources.stream()
-                .filter(other -> page.text(other.name()).equals(name))
-                .count();
-        return namesakes > 1 && !text().isEmpty() ? name + " (" + text() + ")" : name;
+        return text().isEmpty() ? name : name + " (" + text() + ")";
     }
 
     /** Returns how many dates a weekly series from this time has. */

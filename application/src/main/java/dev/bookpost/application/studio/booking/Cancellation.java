@@ -46,6 +46,9 @@ public record Cancellation(BookingFacts facts, BookingState state, boolean byDes
     public Booking prepare(Booking booking, Resource resource) {
         if (state.cancelledBy() == BookingState.Actor.MEMBER) {
             ChangePolicy.refuseIfAttended(booking);
+            if (booking.details().offered()) {
+                facts.mark(booking.id(), BookingTerms.Mark.OFFER_DECLINED);
+            }
         }
         if (byDesk) {
             facts.mark(booking.id(), BookingTerms.Mark.CANCELLED_BY_DESK);

@@ -6,6 +6,7 @@ import dev.bookpost.application.studio.lifecycle.BookingEvent;
 import dev.bookpost.application.studio.lifecycle.BookingListener;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** A reminder waits in the outbox from the moment in which its booking is confirmed. */
@@ -89,16 +91,22 @@ public record Reminders(Clock clock) implements BookingListener {
             return;
         }
         boolean wasWaiting = tx.outbox().withdrawWaiting(BookingMails.REMINDER, bookingId) > 0;
-        if (wasWaiting || isDueLater(booking, resource) && !wasReminded(tx, bookingId)) {
+        if (wasWaiting || isDueLater(booking, resource) && !needsNoOther(tx, bookingId)) {
             enqueue(new BookingFacts(tx), booking, resource, lockedMember);
         }
     }
 
-    /** Whether a reminder is in flight, or was sent since the booking last changed. */
-    private static boolean wasReminded(Transaction tx, UUID bookingId) {
-        return tx.outbox().about(List.of(bookingId)).reversed().stream()
-                .takeWhile(mail -> mail.kind().equals(BookingMails.REMINDER))
-                .anyMatch(mail -> mail.state() == MailState.SENT || mail.finishedAt() == null);
+    /**
+     * Whether a reminder is in flight, was sent since the booking last changed, or was discarded. A move queues a new one, so a
+     * discarded reminder counts only while it is the latest.
+     */
+    private static boolean needsNoOther(Transaction tx, UUID bookingId) {
+        List<TrackedMail> latestFirst = tx.outbox().about(List.of(bookingId)).reversed();
+        Predicate<TrackedMail> isReminder = mail -> mail.kind().equals(BookingMails.REMINDER);
+        return latestFirst.stream().filter(isReminder).limit(1).anyMatch(mail -> mail.state() == MailState.DISCARDED)
+                || latestFirst.stream()
+                        .takeWhile(isReminder)
+                        .anyMatch(mail -> mail.state() == MailState.SENT || mail.finishedAt() == null);
     }
 
     private static boolean isWanted(Booking booking, Resource resource, Member member) {

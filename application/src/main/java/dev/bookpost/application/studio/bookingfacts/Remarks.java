@@ -45,6 +45,15 @@ public record Remarks(BookingFacts facts, Texts texts) {
         return sentences;
     }
 
+    /** Points out that one date's teacher is a substitute, for an email whose news would otherwise make her seem the regular one. */
+    public List<String> substituting(Resource resource, Slot slot) {
+        String regular = resource.requirements().teacher();
+        String teacher = facts.teacher(resource, slot);
+        return teacher.equalsIgnoreCase(regular)
+                ? List.of()
+                : List.of(texts.get("remark.substituting", teacher, regular));
+    }
+
     /** For the emails that list dates, which have no row for the place. */
     public List<String> teachersAndPlace(Resource resource, List<Slot> slots) {
         String place = place(resource, texts.locale());

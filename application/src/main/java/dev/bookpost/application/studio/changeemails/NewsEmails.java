@@ -102,7 +102,11 @@ public record NewsEmails(BookingLocks locks, Instant now) {
                         slots,
                         topics.contains(Topic.RESTORED) ? dates : List.of(),
                         new Remarks(facts, texts));
-        Notice notice = BookingEmails.notice(resource, locale, slots, String.join(" ", details), "/bookings", now);
+        List<String> substitute = topics.contains(Topic.REGULAR_TEACHER) && slots.size() == 1
+                ? new Remarks(facts, texts).substituting(resource, slots.getFirst())
+                : List.of();
+        String detail = Stream.concat(substitute.stream(), details.stream()).collect(Collectors.joining(" "));
+        Notice notice = BookingEmails.notice(resource, locale, slots, detail, "/bookings", now);
         DetailsNotice contents = new DetailsNotice(
                 notice,
                 facts.emailedEntries(revised, resource, locale),

@@ -76,6 +76,9 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
                         .addWaiting(entry, slot);
             }
         }
+        locks.tx()
+                .waitlistRequests()
+                .move(resource.id(), old -> target(old).filter(slot -> vacated.contains(old.start())));
         emails.forEach((id, email) -> email.send(locks, resource, locks.member(id), now));
         return new Result(total - remaining.size(), members, stayed);
     }

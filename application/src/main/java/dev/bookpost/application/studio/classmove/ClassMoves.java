@@ -165,6 +165,25 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
         });
     }
 
+    /** Returns the starts of the upcoming, open sessions that hold seats for these bookings of a class. */
+    public List<Instant> newTimes(Member reader, Resource resource, List<Booking> bookings) {
+        Access.toRead(reader);
+        Instant now = clock.instant();
+        List<Booking> left = bookings.stream()
+                .filter(booking -> HeldSeats.isAtOldTime(booking, resource, now))
+                .toList();
+        if (left.isEmpty()) {
+            return List.of();
+        }
+        HeldSeats held = transactions.call(tx -> new HeldSeatReader(tx, now).of(resource));
+        return left.stream()
+                .flatMap(booking -> held.startsFor(booking, now).stream())
+                .filter(now::isBefore)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** Moves the bookings of each old time to its new one, and sends each member one email. */
     public Result move(Member actor, UUID resourceId, Map<WeeklyTime, WeeklyTime> moves) {
         Access.toRunDesk(actor);

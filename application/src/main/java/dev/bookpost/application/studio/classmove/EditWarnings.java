@@ -32,7 +32,19 @@ import org.jspecify.annotations.NullMarked;
 public record EditWarnings(Transactions transactions, Clock clock) {
     private static final Pattern LINK = Pattern.compile("(?i)https?://\\S+|\\w\\.[a-z]{2,}/\\S+");
 
-    public List<String> of(Resource before, Resource after) {
+    /** Takes the example that the form started with, and the resource that it adds. */
+    public List<String> ofNew(Resource example, Resource added, Texts texts) {
+        TimetableWarnings timetable = new TimetableWarnings(example, added, texts, clock.instant());
+        return Stream.of(
+                        timetable.wrongEnds(),
+                        timetable.clashes(
+                                period -> transactions.call(tx -> tx.bookings().sharedSchedule(period))),
+                        ofLocation(example, added))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    public List<String> of(Resource before, Resource after, Texts texts) {
         Instant now = clock.instant();
         Filter upcoming = new Filter(null, after.id(), null, now, null);
         return transactions.call(tx -> {
@@ -52,7 +64,11 @@ public record EditWarnings(Transactions transactions, Clock clock) {
                     .filter(time -> ChangedDetails.showsOtherTime(before, after, time.getKey()))
                     .mapToLong(Map.Entry::getValue)
                     .sum();
+            TimetableWarnings timetable = new TimetableWarnings(before, plan.resource(), texts, now);
             return Stream.of(
+                            timetable.wrongEnds(),
+                            timetable.clashes(tx.bookings()::sharedSchedule),
+                            timetable.overbooked(booked),
                             counted(after.isClass() ? "warning.days" : "warning.days.stay", leftOut),
                             counted("warning.waitlist", waiting),
                             counted(
@@ -142,8 +158,7 @@ public record EditWarnings(Transactions transactions, Clock clock) {
         });
     }
 
-    /** This is the only warning that a new resource can have. */
-    public static List<String> ofLocation(Resource before, Resource after) {
+    private static List<String> ofLocation(Resource before, Resource after) {
         return links(before).containsAll(links(after)) ? List.of() : List.of("warning.link");
     }
 
@@ -152,6 +167,11 @@ public record EditWarnings(Transactions transactions, Clock clock) {
                 .flatMap(locale -> LINK.matcher(resource.place(locale)).results())
                 .map(MatchResult::group)
                 .toList();
+    }
+
+    /** Keeps a name from being read as a separator: a bar separates arguments, and a comma without a space separates warnings. */
+    static String argument(String name) {
+        return name.replace('|', '¦').replaceAll(",(?! )", ", ");
     }
 
     private static List<String> counted(String key, long count) {

@@ -46,7 +46,7 @@ public record BookingEmails(BookingFacts facts) {
         }
         sentences.addAll(remarks.releasedTime(booking, policy.resource()));
         if (booking.state().isLive()) {
-            sentences.addAll(teacherUnlessCalledOff(policy, remarks));
+            sentences.addAll(teacherUnlessCalledOff(policy, remarks, moved));
             if (booking.details().seriesId() != null) {
                 facts.mark(booking.id(), Mark.EMAILED_SEPARATELY);
             }
@@ -64,7 +64,21 @@ public record BookingEmails(BookingFacts facts) {
             words = withRestOfCourse(words, policy, remarks, booking.state().fixedAt());
         }
         // The second paragraph usually says that nothing else has changed.
-        send(email, policy, overlaps.isEmpty() ? words : new MailWords(words.subject(), words.first(), ""), sentences);
+        boolean isAll = overlaps.isEmpty() && !hasOtherNews(email, policy);
+        send(email, policy, isAll ? words : new MailWords(words.subject(), words.first(), ""), sentences);
+    }
+
+    /** Whether a moved booking has a substitute at either time, or new details that its member has not been told. */
+    private boolean hasOtherNews(NewMail email, ChangePolicy policy) {
+        if (!email.kind().equals(BookingMails.CHANGED)) {
+            return false;
+        }
+        Booking booking = policy.booking();
+        Resource resource = policy.resource();
+        Instant before = ((Contents) email.contents()).before().start();
+        return !facts.teacher(resource, booking.slot())
+                        .equals(resource.requirements().teacher())
+                || facts.tx().notices().hasChangesOrSubstitute(booking, before);
     }
 
     /**
@@ -82,6 +96,7 @@ public record BookingEmails(BookingFacts facts) {
         if (booking.state().isLive()) {
             sentences.addAll(remarks.newLength(resource, List.of(booking.slot())));
             sentences.addAll(remarks.teachers(resource, List.of(booking.slot())));
+            sentences.addAll(remarks.substituting(resource, booking.slot()));
         }
         // A confirmation adds a calendar entry that later emails must update.
         // A request stays part of its series' one decision.
@@ -100,12 +115,15 @@ public record BookingEmails(BookingFacts facts) {
                 : words;
     }
 
-    private static List<String> teacherUnlessCalledOff(ChangePolicy policy, Remarks remarks) {
+    private static List<String> teacherUnlessCalledOff(ChangePolicy policy, Remarks remarks, boolean moved) {
         Resource resource = policy.resource();
         Slot slot = policy.booking().slot();
         return resource.isCalledOff(slot) && !ChangePolicy.isAttended(policy.booking())
                 ? List.of(remarks.texts().get(resource.rules().isClosed(slot) ? "booking.CLOSED" : "booking.DROPPED"))
-                : remarks.teachers(resource, List.of(slot));
+                : Stream.concat(
+                                remarks.teachers(resource, List.of(slot)).stream(),
+                                moved ? remarks.substituting(resource, slot).stream() : Stream.empty())
+                        .toList();
     }
 
     private static String whoMoved(ChangePolicy policy) {
@@ -115,7 +133,7 @@ public record BookingEmails(BookingFacts facts) {
         return policy.booking().details().movedLate() ? "remark.moved.late" : "remark.moved.member";
     }
 
-    /** Three cases have a standard text, because the studio's own assumes that the member acted, or that the time is still ahead. */
+    /** Some cases have a standard text, because the studio's own assumes that the member cancelled a booking, or that the time is still ahead. */
     private static MailWords wordsFor(NewMail email, ChangePolicy policy, Texts texts) {
         Contents contents = (Contents) email.contents();
         MailWords words = contents.words();
@@ -123,6 +141,12 @@ public record BookingEmails(BookingFacts facts) {
                 contents.memberName() == null ? texts.get("mail.hello.nameless") : texts.get("mail.hello", "{name}");
         if (policy.booking().wasCancelledAfterwards()) {
             return new MailWords(words.subject(), texts.get("mail.text.afterwards", hello), words.second());
+        }
+        if (policy.terms().has(Mark.OFFER_DECLINED)) {
+            return new MailWords(
+                    texts.get("waitlist.declined.subject", "{when}", "{what}"),
+                    texts.get("mail.text.OFFER_DECLINED", hello),
+                    words.second());
         }
         return Stream.of(Mark.CANCELLED_BY_DESK, Mark.OFFER_EXPIRED)
                 .filter(policy.terms()::has)

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
-/** Carries a class's cancelled dates, seats and substitutes to its new hours, in the transaction that saves them. */
+/** Carries a class's cancelled dates, seats, substitutes and newcomers' waitlist requests to its new hours, in the transaction that saves them. */
 @NullMarked
 public record ChangedSessions(Transaction tx, Resource before, Resource after, Instant now) {
     /** Whether a class's sessions may differ, in which case bookings may have been called off or restored. */
@@ -24,7 +24,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
         return HeldSeats.changesSessions(before, after);
     }
 
-    /** Stores the successors and moves the substitutes. Returns the resource to save. */
+    /** Stores the successors and moves the substitutes and requests. Returns the resource to save. */
     public Resource carry() {
         if (!mayDiffer()) {
             return after;
@@ -32,6 +32,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
         HeldSeats plan = plan();
         tx.schedules().replaceSuccessors(after.id(), plan.successors());
         moveSubstitutes(tx, after, now, this::newTimeOfSubstitute);
+        tx.waitlistRequests().move(after.id(), this::newTimeOfRequest);
         return plan.resource();
     }
 
@@ -43,6 +44,13 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
                         .keySet()
                 : Set.of();
         return new HeldSeatReader(tx, now).of(before).afterEdit(after, booked, now);
+    }
+
+    /** A request has no place in line to keep, so it need not wait for the bookings to move. */
+    private Optional<Slot> newTimeOfRequest(Slot old) {
+        return after.isClass() && after.hasSessionAt(old.start())
+                ? Optional.of(after.sessionAt(old.start()))
+                : HeldSeats.onlyReplacement(before, after, old.start(), now);
     }
 
     /** A substitute of a session that has bookings moves when they do. */

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.application.studio.importing.ImportLine.Balance;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.booking.ResourceNames;
 import dev.bookpost.domain.studio.pass.Pass;
+import dev.bookpost.domain.studio.text.Texts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,12 +32,14 @@ final class ImportedPasses {
     private final Map<String, Set<UUID>> resources = new HashMap<>();
 
     ImportedPasses(List<Resource> known, List<Pass> passes) {
-        known.forEach(resource -> resource.name()
-                .byLanguage()
-                .values()
-                .forEach(name -> resources
-                        .computeIfAbsent(key(name), unused -> new HashSet<>())
-                        .add(resource.id())));
+        for (Resource resource : known) {
+            Stream<String> withDays =
+                    Texts.LANGUAGES.stream().map(locale -> ResourceNames.withDays(resource, new Texts(locale)));
+            Stream.concat(resource.name().byLanguage().values().stream(), withDays)
+                    .forEach(name -> resources
+                            .computeIfAbsent(key(name), unused -> new HashSet<>())
+                            .add(resource.id()));
+        }
         stored = passes.stream().collect(Collectors.groupingBy(Pass::memberId));
     }
 

@@ -90,7 +90,7 @@ public record Newcomers(Transactions transactions, Waitlists waitlists, Clock cl
     /** Puts a member who is now confirmed on the waitlist. Returns false if joining is refused. */
     public boolean join(Member member, WaitlistRequest request) {
         try {
-            waitlists.join(member, member.id(), request.resourceId(), request.slot(), request.note());
+            waitlists.joinAsRequested(member, request);
             return true;
         } catch (Refusal refusal) {
             return false;

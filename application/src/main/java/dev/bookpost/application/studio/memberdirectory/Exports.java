@@ -4,11 +4,11 @@ import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
-import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.booking.ResourceNames;
 import dev.bookpost.domain.studio.booking.Visit;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.pass.Pass;
-import dev.bookpost.domain.studio.text.Localized;
+import dev.bookpost.domain.studio.text.Texts;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -36,11 +36,10 @@ public record Exports(Transactions transactions) {
                 .collect(Collectors.groupingBy(Pass::memberId));
     }
 
-    /** Returns the names of all resources by id. */
-    public Map<UUID, Localized> resourceNames(Member reader) {
+    /** Returns the names of all resources by id, with their days if several share a name. */
+    public Map<UUID, String> resourceNames(Member reader, Texts texts) {
         Access.toRead(reader);
-        return transactions.call(tx -> tx.resources().all()).stream()
-                .collect(Collectors.toMap(Resource::id, Resource::name));
+        return ResourceNames.distinct(transactions.call(tx -> tx.resources().all()), texts);
     }
 
     /** Returns one batch of bookings in order of start time. The cursor is null for the first. */

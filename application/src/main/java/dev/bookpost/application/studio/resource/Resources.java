@@ -84,6 +84,15 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         return form.toResource(present.id(), present.studio(), clock.instant());
     }
 
+    /** Returns what {@link #addOrReplace} would save. It has that id, so a form that is sent twice does not clash with itself. */
+    public Resource previewNew(Studio studio, String requestKey, ResourceForm form) {
+        return form.toResource(idOfNew(requestKey, form), studio, clock.instant());
+    }
+
+    private static UUID idOfNew(String requestKey, ResourceForm form) {
+        return UUID.nameUUIDFromBytes((requestKey + form.names()).getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Operators created before the studio had a time zone got the default one. */
     private static void adoptFirstZone(Transaction tx, ZoneId before, ZoneId chosen) {
         tx.members().operators().stream()
@@ -186,7 +195,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     /** Adds a resource from a page. Sending the form again with the same key and names replaces that resource. */
     public Resource addOrReplace(Member operator, String requestKey, ResourceForm form) {
         Access.toChange(operator);
-        UUID id = UUID.nameUUIDFromBytes((requestKey + form.names()).getBytes(StandardCharsets.UTF_8));
+        UUID id = idOfNew(requestKey, form);
         return transactions.call(tx -> {
             Resource resource = form.toResource(id, tx.resources().studio(), clock.instant());
             boolean replaces = tx.resources().find(id).isPresent();

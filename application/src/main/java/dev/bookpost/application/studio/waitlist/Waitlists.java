@@ -62,6 +62,16 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     public record WaitingMember(WaitlistEntry entry, Resource resource, Member member) {}
     /** Joins the waitlist of a time that the member could book if it were not full. Joining again changes nothing. */
     public WaitlistEntry join(Member actor, UUID memberId, UUID resourceId, Slot slot, String typedNote) {
+        return join(actor, memberId, resourceId, slot, typedNote, false);
+    }
+
+    /** Joins with a request from {@link #joinOnceConfirmed}. It may have followed a workshop to a day that is not open for booking yet. */
+    public WaitlistEntry joinAsRequested(Member member, WaitlistRequest request) {
+        return join(member, member.id(), request.resourceId(), request.slot(), request.note(), true);
+    }
+
+    private WaitlistEntry join(
+            Member actor, UUID memberId, UUID resourceId, Slot slot, String typedNote, boolean wasRequested) {
         Access.toBook(actor, memberId);
         if (!actor.role().runsDesk() && approvals.waitsForAddress(actor)) {
             throw new Refusal(Code.EMAIL_UNCONFIRMED);
@@ -69,7 +79,10 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         String note = cleanNote(typedNote);
         return approvals.lifecycle().requestTime(transactions, resourceId, slot, memberId, locks -> {
             Transaction tx = locks.tx();
-            refuseUnlessFull(locks, memberId, resourceId, slot);
+            boolean isEarly = wasRequested
+                    && locks.resource(resourceId).rules().opensAt(slot).isAfter(clock.instant());
+            refuseUnlessFull(
+                    locks, memberId, resourceId, slot, isEarly ? BookingWindow.OVERRIDDEN : BookingWindow.ENFORCED);
             Access.refuseIfRevoked(tx, actor);
             WaitlistRepository waitlist = tx.waitlists();
             WaitlistEntry entry = waitlist.add(resourceId, memberId, slot, note);
@@ -92,7 +105,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         WaitlistRequest request = new WaitlistRequest(resourceId, slot, cleanNote(typedNote));
         approvals.lifecycle().requestTime(transactions, resourceId, slot, member.id(), locks -> {
             Transaction tx = locks.tx();
-            refuseUnlessFull(locks, member.id(), resourceId, slot);
+            refuseUnlessFull(locks, member.id(), resourceId, slot, BookingWindow.ENFORCED);
             Access.refuseIfRevoked(tx, member);
             tx.waitlistRequests().save(member.id(), request);
             return request;
@@ -104,13 +117,11 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     }
 
     /** Refuses unless a free seat is all that the member lacks. */
-    private void refuseUnlessFull(BookingLocks locks, UUID memberId, UUID resourceId, Slot slot) {
+    private void refuseUnlessFull(BookingLocks locks, UUID memberId, UUID resourceId, Slot slot, BookingWindow window) {
         Member member = locks.member(memberId).withRole(Role.MEMBER);
         Occupancy occupancy = locks.seats().occupancy(resourceId, slot);
         Code objection = WaitlistPriority.objectionTo(
-                        locks,
-                        new Seats.SeatRequest(member, memberId, resourceId, slot, BookingWindow.ENFORCED),
-                        occupancy)
+                        locks, new Seats.SeatRequest(member, memberId, resourceId, slot, window), occupancy)
                 .orElseThrow(() -> Refusal.because(Code.WRONG_STATE, "fault.waitlist.free"));
         if (objection == Code.ALREADY_BOOKED) {
             Instant now = clock.instant();
@@ -167,6 +178,14 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                     return locks.view(locks.seats().changeStatus(booking, accepted));
                 });
     }
+    /** Returns a member's own entry for a time, if she has one. */
+    public Optional<WaitlistEntry> entryOf(Member member, UUID resourceId, Slot slot) {
+        Filter own = new Filter(null, resourceId, member.id(), slot.start(), slot.end());
+        return transactions.call(tx -> tx.waitlists().list(own)).stream()
+                .filter(entry -> entry.slot().start().equals(slot.start()))
+                .findFirst();
+    }
+
     /** Lists entries by start time and position. Members can list only their own. */
     public List<WaitingMember> list(Member reader, Filter filter) {
         Access.toReadAbout(reader, filter.memberId());

@@ -60,27 +60,35 @@ public final class SharedSchedule {
         return collides(resource, slot, true, now);
     }
 
+    /** Returns the resources for which {@link #clashes} is true. */
+    public List<Resource> rivals(Resource resource, Slot slot, Instant now) {
+        Slot needed = resource.ownRules().withBreak(slot);
+        return resources.stream()
+                .filter(other -> compete(resource, other, needed) && takes(other, resource, needed, true, now))
+                .toList();
+    }
+
     private boolean collides(Resource resource, Slot slot, boolean withEmptyClasses, Instant now) {
         if (!resource.requirements().isShared()) {
             return false;
         }
         Slot needed = resource.ownRules().withBreak(slot);
-        for (Resource other : resources) {
-            if (other.id().equals(resource.id())) {
-                continue;
-            }
-            Stream<TimeInUse> scheduled = withEmptyClasses && other.isClass()
-                    ? classesAround(other, needed).map(session -> new TimeInUse(session, null))
-                    : Stream.empty();
-            if (Stream.concat(timesOf(other.id()), scheduled)
-                    .filter(time -> needed.overlaps(time.during()))
-                    .filter(time -> !time.held() || !isInUse(resource, needed))
-                    .filter(time -> compete(resource, other, needed.intersection(time.during())))
-                    .anyMatch(time -> !time.isCalledOff(other, now))) {
-                return true;
-            }
+        return resources.stream().anyMatch(other -> takes(other, resource, needed, withEmptyClasses, now));
+    }
+
+    /** Whether another resource has the teacher or room that this one needs. */
+    private boolean takes(Resource other, Resource resource, Slot needed, boolean withEmptyClasses, Instant now) {
+        if (other.id().equals(resource.id())) {
+            return false;
         }
-        return false;
+        Stream<TimeInUse> scheduled = withEmptyClasses && other.isClass()
+                ? classesAround(other, needed).map(session -> new TimeInUse(session, null))
+                : Stream.empty();
+        return Stream.concat(timesOf(other.id()), scheduled)
+                .filter(time -> needed.overlaps(time.during()))
+                .filter(time -> !time.held() || !isInUse(resource, needed))
+                .filter(time -> compete(resource, other, needed.intersection(time.during())))
+                .anyMatch(time -> !time.isCalledOff(other, now));
     }
 
     /** Held seats do not block a session that has bookings or held seats of its own, or else both would be blocked. */

@@ -25,6 +25,8 @@ public record BookingTerms(@Nullable Integer freeCancelHours, Set<Mark> marks) {
         HOLDS_COURSE,
         /** It was a waitlist offer that the member did not accept in time. */
         OFFER_EXPIRED,
+        /** It was a waitlist offer that the member declined. */
+        OFFER_DECLINED,
         /** It is a date of a series that has had an email of its own, so summaries no longer cover it. */
         EMAILED_SEPARATELY,
         /** It took over the visit of a late cancellation of the same seat, so giving it up again is also late. */

@@ -49,6 +49,9 @@ public interface NoticeRepository {
     /** Returns those of these bookings that only staff know were called off: there was no email, and no call yet. */
     Set<UUID> awaitingCall(List<UUID> bookingIds);
 
+    /** Whether a booking has changed details, or its resource has a substitute at a start. It is one query, because every move asks. */
+    boolean hasChangesOrSubstitute(Booking booking, Instant start);
+
     /** Saves everything except the changed details. */
     void save(Booking booking, Known known);
 

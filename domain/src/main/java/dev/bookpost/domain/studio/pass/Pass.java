@@ -6,6 +6,7 @@ import dev.bookpost.domain.studio.time.Slot;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,13 @@ public record Pass(
         return !hasEnded(day)
                 && (validFrom == null || !day.isBefore(validFrom))
                 && (resourceIds.isEmpty() || resourceIds.contains(resource.id()));
+    }
+
+    /** Returns the same pass with one more resource. */
+    public Pass alsoFor(UUID resourceId) {
+        List<UUID> ids =
+                Stream.concat(resourceIds.stream(), Stream.of(resourceId)).toList();
+        return new Pass(id, memberId, visits, remaining, validFrom, validUntil, ids, revoked);
     }
 
     public boolean hasEnded(LocalDate day) {

@@ -4,6 +4,7 @@ import dev.bookpost.domain.studio.time.Slot;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Stores the one waitlist that a member has asked to join before confirming their address. */
@@ -19,6 +20,13 @@ public interface WaitlistRequestRepository {
     Optional<WaitlistRequest> find(UUID memberId);
 
     void remove(UUID memberId);
+
+    /**
+     * Gives the requests for a locked resource new times.
+     *
+     * @param newTime returns the time that replaces a requested one, or nothing if that stays
+     */
+    void move(UUID resourceId, Function<Slot, Optional<Slot>> newTime);
 
     /** Deletes the requests for times that have begun, including those of members who confirmed in another way. */
     void removePast(Instant now);

@@ -74,7 +74,7 @@ class LateChangesTest extends ClockFixture {
         assertThat(List.of(DESK.page("/resources/" + yoga + "?direct=1&move=" + booking), DESK.page(move)))
                 .allSatisfy(page ->
                         assertThat(page).contains("name=\"memberAsked\"").doesNotContain(" checked"));
-        assertThat(DESK.page("/resources/" + yoga + "?direct=1&move=" + booking))
+        assertThat(DESK.page("/resources/" + yoga + "?week=2027-03-15&direct=1&move=" + booking))
                 .as("choosing a day clears the answer, so the day comes first")
                 .containsSubsequence("class=\"days\"", "name=\"memberAsked\"", "form=\"move\"");
         assertThat(DESK.submit(move, "memberAsked=1"))

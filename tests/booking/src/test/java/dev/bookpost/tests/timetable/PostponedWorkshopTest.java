@@ -51,9 +51,14 @@ class PostponedWorkshopTest extends ClockFixture {
 
     /** Saves the settings form with another day, and returns the next page. */
     private String postponeTo(String day) {
+        return postponeTo(day, "");
+    }
+
+    private String postponeTo(String day, String acceptedWarnings) {
         return DESK.submit(
                 settings,
                 "seen=" + Browser.valueOf("seen", DESK.page(settings)),
+                "accepted=" + acceptedWarnings,
                 "names.en=Workshop",
                 "capacity=2",
                 "lengths=60",
@@ -222,7 +227,7 @@ class PostponedWorkshopTest extends ClockFixture {
     @Test
     void held_seats_keep_the_teacher_until_their_bookings_are_gone() {
         UUID other = otherClassWithKim();
-        postponeTo("2027-03-20");
+        postponeTo("2027-03-20", Browser.valueOf("accepted", postponeTo("2027-03-20")));
         Person eve = memberWithPass("Eve");
 
         assertThat(eve.book(other, SATURDAY + WEEK, SATURDAY + WEEK + 1).problem())

@@ -205,7 +205,8 @@ public record BookingPages(Pages pages) {
             if (booking.wasCancelledAfterwards()) {
                 return page().text(isOwn() ? "booking.PAST.DROPPED" : "booking.staff.CANCELLED.AFTERWARDS");
             }
-            Object cause = terms.has(BookingTerms.Mark.CANCELLED_BY_DESK) ? "DESK"
+            Object cause = terms.has(BookingTerms.Mark.OFFER_DECLINED) ? "DECLINED"
+                    : terms.has(BookingTerms.Mark.CANCELLED_BY_DESK) ? "DESK"
                     : terms.has(BookingTerms.Mark.OFFER_EXPIRED) ? "OFFER"
                     : state.failure() != null ? state.failure() : state.cancelledBy();
             String key = look + (cause == null ? "" : "." + cause);

@@ -12,6 +12,7 @@ import dev.bookpost.domain.studio.pass.Pass;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
 import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.domain.studio.waitlist.WaitlistEntry;
 import dev.bookpost.http.server.Limits;
 import dev.bookpost.http.studio.pages.Destination;
 import dev.bookpost.http.studio.pages.Form;
@@ -41,10 +42,11 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
      * @param moving the booking that gets this time; null: a new one is made
      * @param held what the member has at this time already
      * @param seatHolder the visitor's booking at the class's old time, if this session holds a seat for it
+     * @param waiting the visitor's entry on the waitlist of this time
      */
     public record Choice(
             Form form, Resource resource, Wish wish, Booked moving, Optional<Booking> held, boolean full,
-            BookingSummaries summaries, boolean followsRefusedJoin, Optional<Booking> seatHolder) {
+            BookingSummaries summaries, boolean followsRefusedJoin, Optional<Booking> seatHolder, Optional<WaitlistEntry> waiting) {
 
         public boolean isHeldSeat() {
             return moving != null && seatHolder.isPresent() && moving.isOwn();
@@ -73,7 +75,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
         public boolean offersWaitlist() {
             boolean wasTaken = form.refusal() != null && form.refusal().code() == Code.SLOT_TAKEN;
             boolean isBlocked = wasTaken && form.refusal().detail().equals("fault.teacher.busy");
-            return (full || wasTaken) && !isBlocked && moving == null && held.isEmpty();
+            return (full || wasTaken) && !isBlocked && moving == null && held.isEmpty() && waiting.isEmpty();
         }
 
         public boolean isLateMove() {
@@ -142,7 +144,11 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
         Optional<Booking> seatHolder = form.page().member()
                 .map(member -> pages.useCases().ownHeldSeats().in(occupancy, member.id()).get(start));
         boolean followsRefusedJoin = form.fields().isEmpty() && ctx.queryParam(Destination.NOT_JOINED) != null;
-        return new Choice(form, resource, wish, moving, held, full, BookingPages.summariesOf(pages), followsRefusedJoin, seatHolder);
+        Optional<WaitlistEntry> waiting = form.page().member()
+                .filter(member -> full && moving == null)
+                .flatMap(member -> pages.useCases().waitlists().entryOf(member, resource.id(), wish.slot()));
+        return new Choice(
+                form, resource, wish, moving, held, full, BookingPages.summariesOf(pages), followsRefusedJoin, seatHolder, waiting);
     }
 
     /** The buttons for other times are part of a form. */

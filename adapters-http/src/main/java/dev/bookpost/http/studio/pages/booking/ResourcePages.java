@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import dev.bookpost.application.studio.availability.NextTime;
+import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Occupancy;
 import dev.bookpost.domain.studio.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.studio.booking.Resource;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +150,7 @@ public record ResourcePages(Pages pages) {
         boolean showsFull = resource.capacity() > 1 && moving == null;
         LocalDate end = first.plusDays(7);
         Occupancy occupancy = pages.useCases().resources().occupancyOn(resource, first, end);
-        Set<Instant> own = moving == null ? Set.of() : pages.useCases().courses().startsNotToOffer(moving.booking(), resource);
+        Set<Instant> own = moving == null ? Set.of() : ownStarts(moving.booking(), resource, minutes);
         List<FreeSlot> times = showsFull
                 ? occupancy.timesOn(first, end, minutes, page.now())
                 : occupancy.without(moving == null ? null : moving.booking().id()).freeOn(first, end, minutes, page.now());
@@ -164,6 +166,15 @@ public record ResourcePages(Pages pages) {
         Booked.change(pages, ctx, moving, "resource.jte", new Week(
                 page, resource, moving, minutes, first, day == null || !days.includes(day) && day.isBefore(first) ? firstFree : day, free,
                 moving != null && page.runsDesk() && ctx.queryParam("direct") != null, held, own));
+    }
+
+    /** Returns the starts that would be no move: the booking's own, unless its length changes, and her other dates of a course. */
+    private Set<Instant> ownStarts(Booking moving, Resource resource, int minutes) {
+        Set<Instant> starts = new HashSet<>(pages.useCases().courses().startsNotToOffer(moving, resource));
+        if (resource.rules().slotAt(moving.slot().start(), minutes).equals(moving.slot())) {
+            starts.add(moving.slot().start());
+        }
+        return starts;
     }
 
     public static UUID id(Context ctx) {

@@ -23,6 +23,7 @@ import dev.bookpost.http.studio.pages.Reach;
 import dev.bookpost.http.studio.pages.booking.BookingPages.Booked;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -155,6 +156,20 @@ public record ClassList(
                         .classMoves()
                         .list(page.member().orElseThrow(), resource.id())
                         .isEmpty();
+    }
+
+    /** Names the sessions that hold seats for these bookings, or returns an empty string. It reads the database if the class has moved. */
+    public String newTimeText() {
+        if (resource == null) {
+            return "";
+        }
+        Page page = form().page();
+        List<Booking> bookings =
+                rows.stream().map(row -> row.booked().booking()).toList();
+        String times = page.useCases().classMoves().newTimes(page.member().orElseThrow(), resource, bookings).stream()
+                .map(page.times(resource.rules().zone())::dayAndClock)
+                .collect(Collectors.joining(" / "));
+        return times.isEmpty() ? "" : page.text("group.moved", times);
     }
 
     /** Whether the page shows exactly one date of one resource that the visitor can still change. */

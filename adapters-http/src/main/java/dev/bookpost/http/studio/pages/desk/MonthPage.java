@@ -2,19 +2,30 @@ package dev.bookpost.http.studio.pages.desk;
 
 import dev.bookpost.application.studio.report.MonthlyReports;
 import dev.bookpost.application.studio.report.MonthlyReports.DayFigures;
+import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.http.studio.pages.Page;
 import dev.bookpost.http.studio.pages.Pages;
+import dev.bookpost.http.studio.pages.ResourceDays;
 import io.javalin.config.RoutesConfig;
 import java.time.YearMonth;
+import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;
 
 /** The monthly report. */
 @NullMarked
 public record MonthPage(Pages pages) {
-    /** One month's report. */
-    public record View(Page page, YearMonth month, MonthlyReports.MonthlyReport report) {
+    /** One month's report. It has the resources only if two rows share a name. */
+    public record View(Page page, YearMonth month, MonthlyReports.MonthlyReport report, List<Resource> resources) {
+        public String name(MonthlyReports.ResourceFigures row) {
+            return resources.stream()
+                    .filter(resource -> resource.id().equals(row.resourceId()))
+                    .findFirst()
+                    .map(resource -> new ResourceDays(page, resource).nameAmong(resources))
+                    .orElse(row.name());
+        }
+
         public long peak() {
             return report.days().stream().mapToLong(DayFigures::bookings).max().orElse(0);
         }
@@ -44,7 +55,14 @@ public record MonthPage(Pages pages) {
             var report = pages.useCases()
                     .reports()
                     .month(pages.member(page), month, page.texts().locale());
-            pages.render(ctx, "month.jte", new View(page, month, report));
+            boolean hasNamesakes = report.resources().stream()
+                            .map(MonthlyReports.ResourceFigures::name)
+                            .distinct()
+                            .count()
+                    < report.resources().size();
+            List<Resource> resources =
+                    hasNamesakes ? pages.useCases().resources().all(pages.member(page)) : List.of();
+            pages.render(ctx, "month.jte", new View(page, month, report, resources));
         });
     }
 }

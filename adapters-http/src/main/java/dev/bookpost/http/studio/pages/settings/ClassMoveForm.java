@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The offers on a resource's settings page: to move the bookings at its old times, and to email its new details. */
+/** The offers on a resource's settings page: to move the bookings at its old times, to email its new details, and to accept last term's passes. */
 @NullMarked
 public record ClassMoveForm(Pages pages) {
     /** Prefixes an old time to name the field that holds its new one. */
@@ -35,9 +35,10 @@ public record ClassMoveForm(Pages pages) {
     public void addTo(RoutesConfig routes) {
         routes.post("/studio/resources/{id}/moves", this::move);
         routes.post("/studio/resources/{id}/details", this::announce);
+        routes.post("/studio/resources/{id}/passes", this::carryPasses);
         routes.post("/studio/details", this::announceAll);
         // Signing in again leads back to the address of the form.
-        Stream.of("moves", "details")
+        Stream.of("moves", "details", "passes")
                 .forEach(form -> routes.get(
                         "/studio/resources/{id}/" + form,
                         ctx -> pages.go(ctx, "/studio/resources/" + ResourcePages.id(ctx))));
@@ -66,6 +67,13 @@ public record ClassMoveForm(Pages pages) {
         UUID id = ResourcePages.id(ctx);
         pages.useCases().announcements().decide(pages.member(form.page()), id, form.has("send"));
         pages.go(ctx, "/studio/resources/" + id + (form.has("send") ? "?done=announced" : ""));
+    }
+
+    private void carryPasses(Context ctx) {
+        Form form = Form.of(pages.page(ctx), ctx);
+        UUID id = ResourcePages.id(ctx);
+        pages.useCases().nextTerm().carryPasses(pages.member(form.page()), form.id("from"), id);
+        pages.go(ctx, "/studio/resources/" + id + "?done=passesCarried");
     }
 
     private void announceAll(Context ctx) {

@@ -7,6 +7,7 @@ import dev.bookpost.application.studio.resource.StudioForm;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.profile.Studio;
 import dev.bookpost.domain.studio.refusal.Faults;
+import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.http.studio.pages.Form;
 import dev.bookpost.http.studio.pages.ResourceDays;
 import java.util.ArrayList;
@@ -26,11 +27,14 @@ public record SaveWarnings(Form form) {
 
     /** A resource that is being added has no id. */
     void check(Resource present, ResourceForm edited) {
-        Resource after = resources().preview(present, edited);
+        Resource after = present.id() == null
+                ? resources().previewNew(present.studio(), form.key(), edited)
+                : resources().preview(present, edited);
+        Texts texts = form.page().texts();
         List<String> warnings = new ArrayList<>(
                 present.id() == null
-                        ? EditWarnings.ofLocation(present, after)
-                        : warnings().of(present, after));
+                        ? warnings().ofNew(present, after, texts)
+                        : warnings().of(present, after, texts));
         if (!warnings.isEmpty() && new ResourceDays(form.page(), after).hasNoSession()) {
             warnings.addFirst("settings.days.empty"); // This is the likely cause of the others.
         }
@@ -50,7 +54,9 @@ public record SaveWarnings(Form form) {
     }
 
     public List<String> texts() {
-        return Stream.of(value().split(",")).map(form.page().texts()::fault).toList();
+        return Stream.of(value().split(",(?! )"))
+                .map(form.page().texts()::fault)
+                .toList();
     }
 
     private EditWarnings warnings() {

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.application.studio.classmove.ClassMoves;
+import dev.bookpost.application.studio.pass.NextTerm;
 import dev.bookpost.application.studio.resource.ResourceForm;
 import dev.bookpost.application.studio.resource.Resources;
 import dev.bookpost.application.studio.resource.Resources.Closed;
@@ -106,6 +107,24 @@ public record SettingsPages(Pages pages) {
             Resource edited = resources.getFirst();
             return form.page().text(
                     edited.id() == null ? "settings.hours.either" : edited.isClass() ? "timetable" : "settings.hours");
+        }
+
+        /** Returns the earlier classes whose passes can be made valid for the one that is being edited. */
+        public List<NextTerm.Offer> passOffers() {
+            Page page = form.page();
+            Resource edited = resources.getFirst();
+            return edited.id() == null || !page.isForOperator()
+                    ? List.of()
+                    : page.useCases().nextTerm().offers(page.member().orElseThrow(), edited, resources);
+        }
+
+        /** Returns the resources that are still offered, and do not have the studio's time zone. */
+        public List<Resource> inOtherZone() {
+            Page page = form.page();
+            return resources.stream()
+                    .filter(resource -> !resource.archived() && !resource.ownRules().hasEnded(page.now()))
+                    .filter(resource -> !resource.ownRules().zone().normalized().equals(page.studio().zone().normalized()))
+                    .toList();
         }
 
         public String approvalKey() {
