@@ -70,12 +70,13 @@
           <form method="post" action="${visit.home()}">@template.outbox.hidden(visit = visit)<button class="go" id="resume" name="do" value="resume">${words.text(stats.paused() ? "console.resume" : "console.retry")}</button></form>
         @endif
       </div>
-      @if(!figures.conflictingSchemas().isEmpty())
-        <section class="panel wait stack" id="shared"><p class="state">@template.outbox.icon(name = "alert")${words.text("console.shared")}</p>
-          <p>${words.text("console.shared.why", String.join(", ", figures.conflictingSchemas()))}</p>
-          <p>${words.text("console.shared.do")}</p>
+      @for(var origin : figures.origins().origins())
+        <section class="panel wait stack origin"><p class="state">@template.outbox.icon(name = "alert")${words.text(origin.isRunning() ? "origin.failing" : "origin.stopped")}</p>
+          <pre>${origin.description()}</pre>
+          <p>${words.text("origin.emails", words.number(origin.emails()), origin.emails())} ${words.text(origin.isRunning() ? "origin.failing.do" : "origin.stopped.do")}</p>
+          @if(visit.mayChange())<p><a class="btn" id="hand-over-${origin.id()}" href="${visit.link("/hand-over")}?from=${origin.id()}">${words.text("origin.handOver")}</a></p>@endif
         </section>
-      @endif
+      @endfor
       @if(figures.alertsFailingSince().isPresent())
         <section class="panel wait stack" id="failing-alerts"><p class="state">@template.outbox.icon(name = "alert")${words.text("alert.failing")}</p>
           <h2>${words.text("alert.failing.since", words.recent(figures.alertsFailingSince().get()))}</h2>

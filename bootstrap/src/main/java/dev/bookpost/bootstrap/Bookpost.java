@@ -18,6 +18,7 @@ import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.capture.MailPreview;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.runtime.BackgroundRead;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.domain.studio.Transactions;
@@ -84,8 +85,9 @@ public final class Bookpost implements AutoCloseable {
 
         AtomicReference<byte[]> logo = new AtomicReference<>();
         BookpostComposer composer = composer(settings, logo::get);
-        OutboxStore storage = new JooqOutboxStore(pool, database.schema());
         OutboxWiring wiring = new OutboxWiring(settings, gateway, running);
+        Origin origin = wiring.origin();
+        OutboxStore storage = new JooqOutboxStore(pool, database.schema(), () -> origin);
         RestoreCheck restores = ServiceRestores.check(database, storage, !outboxOnly);
         OutboxRuntime outbox = new OutboxRuntime(wiring.options(), storage, clock, StudioResends.KEPT_KINDS, restores);
         RuntimeHealth health = outbox.health();
@@ -100,7 +102,8 @@ public final class Bookpost implements AutoCloseable {
         if (settings.outboxSchema == null) {
             SecretKeyCheck.warnIfUnreadable(cipher, pool);
         }
-        Transactions transactions = new LimitedTransactions(database.transactions(outbox::wakeUp, cipher), settings.dbPoolSize);
+        Transactions transactions = new LimitedTransactions(
+                database.transactions(outbox::wakeUp, cipher, origin), settings.dbPoolSize);
         MailPreview previews = new EmailPreviews(composer, cipher);
         BookingService bookings =
                 outboxOnly ? null : new BookingService(settings, transactions, previews, passwords, clock, running);
@@ -128,7 +131,7 @@ public final class Bookpost implements AutoCloseable {
                 Optional.ofNullable(adapters.alerts()).map(channel -> new AlertChannelCheck(channel, storage.alerts(), clock));
         if (settings.console.hasPassword()) {
             routes.add(settings.console.routes(
-                    new JooqOutboxStore(pool, database.schema()), previews, settings.relayCheck(), outbox::wakeUp, alerts,
+                    storage, previews, settings.relayCheck(), outbox::wakeUp, alerts,
                     outbox.process(providers::primaryProvider), wiring.captureMode()));
         }
         answer(settings, bookings, monitoring, inbox, routes, alerts, outbox.process(providers::primaryProvider));

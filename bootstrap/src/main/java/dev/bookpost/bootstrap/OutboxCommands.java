@@ -184,6 +184,13 @@ final class OutboxCommands {
         System.out.println(result);
     }
 
+    @Command(name = "hand-over", description = "Give the emails that wait for another origin to a running sender.")
+    void handOver(@Mixin HandOverOptions chosen) throws IOException {
+        String result = call(mails ->
+                new StaffOperations(mails.transactions()).as(SHELL, operations -> chosen.run(operations.handOvers())));
+        System.out.println(result);
+    }
+
     @Command(description = "Pause sending. New emails are queued.")
     void pause() throws IOException {
         call(mails -> mails.setPaused(SHELL, true));

@@ -11,6 +11,9 @@ import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.contents.PayloadCipher;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.SenderSetup;
+import dev.bookpost.domain.outbox.origins.WayOut;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.http.outbox.webhook.AlertWebhook;
 import dev.bookpost.persistence.outbox.sql.AesPayloadCipher;
@@ -19,6 +22,7 @@ import dev.bookpost.smtp.outbox.mime.Composer;
 import dev.bookpost.smtp.outbox.payload.StoredTraces;
 import dev.bookpost.wiring.outbox.ProviderChoice;
 import dev.bookpost.wiring.outbox.ProviderWiring;
+import dev.bookpost.wiring.outbox.WaysOut;
 import java.net.URI;
 import java.time.Clock;
 import java.util.Optional;
@@ -47,6 +51,26 @@ final class OutboxWiring {
         this.running = running;
         choice = settings.providers.choice(settings, replacement);
         options = options(settings);
+    }
+
+    /** Returns the mark for this process's emails. */
+    Origin origin() {
+        return roles().isEmpty() ? Origin.UNMARKED : setup().origin();
+    }
+
+    /** The program sends for whichever application uses the outbox that it was pointed at. */
+    private SenderSetup setup() {
+        WayOut wayOut = roles().contains(DispatcherRole.PUBLISHER) || roles().contains(DispatcherRole.CONSUMER)
+                ? WaysOut.ofKafka(settings.kafkaBootstrap, settings.kafkaTopic, choice.captureMode())
+                : WaysOut.of(choice, settings.mailFrom).orElseThrow();
+        return settings.outboxSchema == null ? new SenderSetup("", "", wayOut) : new SenderSetup(null, null, wayOut);
+    }
+
+    private Set<DispatcherRole> roles() {
+        return settings.roles.stream()
+                .filter(role -> role != ProcessRole.HTTP)
+                .map(role -> DispatcherRole.valueOf(role.name()))
+                .collect(Collectors.toSet());
     }
 
     CaptureMode captureMode() {
@@ -101,12 +125,9 @@ final class OutboxWiring {
                 webhook == null ? null : new AlertWebhook(URI.create(webhook), settings.publicUrl + "/console");
         // A console alone leaves retention to the application, whose period may be longer than ours.
         boolean isConsoleOnly = settings.outboxSchema != null && settings.roles.equals(Set.of(ProcessRole.HTTP));
-        Set<DispatcherRole> roles = settings.roles.stream()
-                .filter(role -> role != ProcessRole.HTTP)
-                .map(role -> DispatcherRole.valueOf(role.name()))
-                .collect(Collectors.toSet());
         return new OutboxAdapters(
-                providers.open(roles, settings::topic, running),
+                providers.open(roles(), settings::topic, running),
+                this::setup,
                 metrics,
                 StoredTraces::idOf,
                 mailbox,

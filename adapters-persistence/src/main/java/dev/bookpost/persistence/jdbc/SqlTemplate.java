@@ -26,6 +26,7 @@ import org.jooq.Query;
 import org.jooq.Record;
 import org.jooq.SQLDialect;
 import org.jooq.Select;
+import org.jooq.SelectFieldOrAsterisk;
 import org.jooq.exception.DataAccessException;
 import org.jooq.exception.DataException;
 import org.jooq.exception.IntegrityConstraintViolationException;
@@ -62,13 +63,15 @@ public final class SqlTemplate {
     private final Map<Field<?>, Integer> columns = new HashMap<>();
 
     public SqlTemplate(Query query) {
+        this(query, query instanceof Select<?> select ? select.$select() : List.of());
+    }
+
+    /** Takes a query that selects all columns of a subquery, and the fields of that subquery, by which the rows are read. */
+    public SqlTemplate(Query query, List<? extends SelectFieldOrAsterisk> selected) {
         this.query = query;
         rendered = render(query, SQL);
-        if (query instanceof Select<?> select) {
-            int index = 1;
-            for (var selected : select.$select()) {
-                columns.put((Field<?>) selected, index++);
-            }
+        for (int i = 0; i < selected.size(); i++) {
+            columns.put((Field<?>) selected.get(i), i + 1);
         }
     }
 

@@ -4,6 +4,7 @@ import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
 
 import dev.bookpost.domain.outbox.bounces.BounceRepository;
 import dev.bookpost.domain.outbox.contents.PayloadCipher;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.search.InvalidCursorException;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
@@ -38,18 +39,18 @@ public record Database(DataSource dataSource, String schema) {
 
     /** @param afterNewMail is run after each commit that enqueued a mail */
     public Transactions transactions(Runnable afterNewMail) {
-        return transactions(afterNewMail, new AesPayloadCipher(null));
+        return transactions(afterNewMail, new AesPayloadCipher(null), Origin.UNMARKED);
     }
 
     /** @param cipher encrypts the secrets in the emails that are enqueued */
-    public Transactions transactions(Runnable afterNewMail, PayloadCipher cipher) {
+    public Transactions transactions(Runnable afterNewMail, PayloadCipher cipher, Origin origin) {
         return new Transactions() {
             @Override
             public <R> R call(Function<Transaction, R> work) {
                 AtomicBoolean newMail = new AtomicBoolean();
                 R result;
                 try {
-                    result = inTransaction(db -> work.apply(new JooqTransaction(db, new JooqOutbox(db, newMail, cipher))));
+                    result = inTransaction(db -> work.apply(new JooqTransaction(db, new JooqOutbox(db, newMail, cipher, origin))));
                 } catch (InvalidCursorException e) {
                     throw new Refusal(Map.of("cursor", "fault.cursor"));
                 } catch (DataException e) {

@@ -1,7 +1,6 @@
 package dev.bookpost.persistence.studio;
 
 import dev.bookpost.domain.outbox.store.OperatorRepository;
-import dev.bookpost.domain.outbox.store.Outbox;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.apitoken.ApiTokenRepository;
 import dev.bookpost.domain.studio.booking.BookingRepository;
@@ -23,12 +22,13 @@ import dev.bookpost.domain.studio.timetable.SubstitutionRepository;
 import dev.bookpost.domain.studio.waitlist.WaitlistRepository;
 import dev.bookpost.domain.studio.waitlist.WaitlistRequestRepository;
 import dev.bookpost.persistence.outbox.postgres.JooqOperatorRepository;
+import dev.bookpost.persistence.outbox.postgres.JooqOutbox;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 
 /** The studio's repositories in PostgreSQL, on the connection of one transaction. */
 @NullMarked
-public record JooqTransaction(DSLContext db, Outbox outbox) implements Transaction {
+public record JooqTransaction(DSLContext db, JooqOutbox outbox) implements Transaction {
 
     @Override
     public MemberRepository members() {
@@ -127,6 +127,6 @@ public record JooqTransaction(DSLContext db, Outbox outbox) implements Transacti
 
     @Override
     public OperatorRepository emails() {
-        return new JooqOperatorRepository(db);
+        return new JooqOperatorRepository(db, outbox.origin());
     }
 }

@@ -21,9 +21,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum MigrationFolder {
-    POSTGRESQL("db/outbox", 23),
-    MYSQL("db/mysql/outbox", 14),
-    H2("db/h2/outbox", 14);
+    POSTGRESQL("db/outbox", 24),
+    MYSQL("db/mysql/outbox", 15),
+    H2("db/h2/outbox", 15);
 
     /** The types of the rows that record how the history itself was created. */
     private static final Set<String> MARKERS = Set.of("BASELINE", "TABLE");

@@ -43,7 +43,8 @@ public final class PrefixedMigrations {
             "mailbox_failure",
             "delivery",
             "tally",
-            "provider");
+            "provider",
+            "origin");
 
     /** Only keeping contents and resending need these, so a user without a grant on them can still send. */
     private static final List<String> OPTIONAL_TABLES = List.of("kept", "copy");

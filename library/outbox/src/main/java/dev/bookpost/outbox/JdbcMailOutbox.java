@@ -31,12 +31,11 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.bounces.BounceReport;
+import dev.bookpost.domain.outbox.WaitingOrigin;
 import dev.bookpost.domain.outbox.capture.CapturedEmails;
 import dev.bookpost.domain.outbox.contents.References;
 import dev.bookpost.domain.outbox.runtime.ContextLoader;
 import dev.bookpost.domain.outbox.store.OutboxStore;
-import dev.bookpost.smtp.outbox.bounces.BounceParser;
 import dev.bookpost.smtp.outbox.capture.CaptureReader;
 import dev.bookpost.smtp.outbox.payload.StoredTraces;
 import dev.bookpost.wiring.outbox.ProviderWiring;
@@ -78,7 +77,7 @@ public final class JdbcMailOutbox implements MailOutbox {
     private final InstantSource clock;
     private final OutboxOptions options;
     final OutboxStore store;
-    private final Runnable writeCheck;
+    final OutboxDatabase.Opened database;
     private final LibraryWiring wiring;
     final ProviderWiring providers;
     final OutboxRuntime runtime;
@@ -94,7 +93,7 @@ public final class JdbcMailOutbox implements MailOutbox {
     JdbcMailOutbox(OutboxOptions options, OutboxDatabase.Opened database, LibraryWiring wiring) {
         this.options = options;
         store = database.store();
-        writeCheck = database.writeCheck();
+        this.database = database;
         this.wiring = wiring;
 
         clock = wiring.clock();
@@ -131,14 +130,15 @@ public final class JdbcMailOutbox implements MailOutbox {
             return;
         }
         running.close();
-        writeCheck.run();
+        database.writeCheck().run();
         ContextLoader.run(this::startAdapters);
     }
 
     private void startAdapters() {
         try {
             OutboxAdapters adapters = MissingDependencies.explaining(
-                    () -> wiring.open(providers, options, observer, recordBounce, running));
+                    () -> wiring.open(providers, database::setup, options, observer, recordBounce, running));
+            database.origin().onStart();
             running.add(runtime).start(adapters);
             LoggerFactory.getLogger(JdbcMailOutbox.class)
                     .info(
@@ -255,6 +255,16 @@ public final class JdbcMailOutbox implements MailOutbox {
                         operations -> operations.queued(filter.query(), null).discardUnconfirmed(dryRun)));
     }
 
+    /** Returns the setups whose queued emails no running process sends, such as a mail server that has been replaced. */
+    public List<WaitingOrigin> waitingOrigins() {
+        return translating(() -> store.queueByOrigin().waiting());
+    }
+
+    /** Does {@link OutboxActions#handOver} for the only one of the {@link #waitingOrigins}, and throws if there are several. */
+    public int handOver() {
+        return own().handOver(null);
+    }
+
     /** Returns the methods that change this outbox, for a user whose name the console's action log should show. */
     public OutboxActions asOperator(String name) {
         return new OutboxActions(this, name);
@@ -344,14 +354,7 @@ public final class JdbcMailOutbox implements MailOutbox {
      * @throws IOException if the stream cannot be read
      */
     public boolean readBounce(InputStream message) throws IOException {
-        boolean recorded = false;
-        for (BounceReport report : BounceParser.parse(message)) {
-            recorded |= translating(() -> recordBounce.process(report)) == RecordBounceUseCase.Result.RECORDED;
-        }
-        if (recorded) {
-            runtime.onBounce();
-        }
-        return recorded;
+        return new ApplicationBounces(recordBounce, store, runtime).read(message);
     }
 
     /**
@@ -367,13 +370,8 @@ public final class JdbcMailOutbox implements MailOutbox {
     public boolean recordBounce(UUID id, BounceType type, @Nullable String explanation) {
         requireNonNull(id, "id");
         requireNonNull(type, "type");
-        boolean recorded = translating(() -> store.find(id)
-                .filter(email -> recordBounce.recordTrusted(email, type, requireNonNullElse(explanation, "")))
-                .isPresent());
-        if (recorded) {
-            runtime.onBounce();
-        }
-        return recorded;
+        return new ApplicationBounces(recordBounce, store, runtime)
+                .record(id, type, requireNonNullElse(explanation, ""));
     }
 
     /**
@@ -476,7 +474,10 @@ public final class JdbcMailOutbox implements MailOutbox {
         provisional.flush();
         try (Running once = new Running()) {
             return translating(() -> runtime.sendDue(
-                    MissingDependencies.explaining(() -> providers.open(once)), observer, StoredTraces::idOf));
+                    MissingDependencies.explaining(() -> providers.open(once)),
+                    database::setup,
+                    observer,
+                    StoredTraces::idOf));
         }
     }
 

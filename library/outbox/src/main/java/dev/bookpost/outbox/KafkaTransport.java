@@ -4,9 +4,12 @@ import dev.bookpost.application.outbox.dispatch.Providers;
 import dev.bookpost.application.outbox.runtime.OutboxAdapters.DispatcherRole;
 import dev.bookpost.application.outbox.runtime.OutboxOptions;
 import dev.bookpost.application.outbox.runtime.Running;
+import dev.bookpost.domain.outbox.CaptureMode;
+import dev.bookpost.domain.outbox.origins.WayOut;
 import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.kafka.outbox.TopicLayout;
 import dev.bookpost.wiring.outbox.ProviderWiring;
+import dev.bookpost.wiring.outbox.WaysOut;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -62,6 +65,10 @@ public final class KafkaTransport {
     }
 
     /** Returns what each role of this mode sends through. Gateways that need closing are added to {@code running}. */
+    WayOut wayOut(CaptureMode capture) {
+        return WaysOut.ofKafka(clientConfig.getProperty("bootstrap.servers"), topicName, capture);
+    }
+
     Map<DispatcherRole, Providers> open(ProviderWiring providers, OutboxOptions options, Running running) {
         Set<DispatcherRole> roles = switch (mode) {
             case PUBLISH -> Set.of(DispatcherRole.PUBLISHER);

@@ -8,6 +8,8 @@ import dev.bookpost.application.outbox.runtime.OutboxOptions;
 import dev.bookpost.application.outbox.runtime.Running;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.contents.PayloadCipher;
+import dev.bookpost.domain.outbox.origins.SenderSetup;
+import dev.bookpost.domain.outbox.origins.WayOut;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.persistence.outbox.sql.AesPayloadCipher;
 import dev.bookpost.smtp.outbox.bounces.ImapBounceSource;
@@ -16,10 +18,13 @@ import dev.bookpost.smtp.outbox.client.SmtpOptions;
 import dev.bookpost.smtp.outbox.mime.ApplicationComposer;
 import dev.bookpost.smtp.outbox.payload.StoredTraces;
 import dev.bookpost.wiring.outbox.ProviderWiring;
+import dev.bookpost.wiring.outbox.WaysOut;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +50,13 @@ record LibraryWiring(
         return cipher == null ? new AesPayloadCipher(null) : cipher;
     }
 
+    /** Returns nothing if there is nothing to send through. */
+    Optional<WayOut> wayOut() {
+        return kafka == null
+                ? WaysOut.of(sending.providers(), sending.defaultFrom())
+                : Optional.of(kafka.wayOut(sending.providers().captureMode()));
+    }
+
     ProviderWiring providers(OutboxOptions options, OutboxStore store) {
         return new ProviderWiring(
                 sending.providers(),
@@ -59,6 +71,7 @@ record LibraryWiring(
     /** Creates the adapters for one run. Those that need closing are added to {@code running}. */
     OutboxAdapters open(
             ProviderWiring providers,
+            Supplier<SenderSetup> setup,
             OutboxOptions options,
             DispatchObserver observer,
             RecordBounceUseCase recordBounce,
@@ -72,6 +85,6 @@ record LibraryWiring(
                         new ImapBounceSource(
                                 bounceMailbox.server(), bounceMailbox.folder(), bounceMailbox.options(), clock),
                         recordBounce);
-        return new OutboxAdapters(byRole, observer, StoredTraces::idOf, mailbox, alerts, true);
+        return new OutboxAdapters(byRole, setup, observer, StoredTraces::idOf, mailbox, alerts, true);
     }
 }

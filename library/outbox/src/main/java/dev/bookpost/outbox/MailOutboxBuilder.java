@@ -44,12 +44,9 @@ public final class MailOutboxBuilder {
 
     private static final int MAX_CONNECTIONS = 100;
 
-    private final @Nullable DataSource dataSource;
-    private final @Nullable OutboxStore store;
+    private final DatabaseOptions database;
     private final OutboxOptions.Builder options = new OutboxOptions.Builder();
-    private @Nullable String schema;
-    private boolean migrate = true;
-    private @Nullable DataSource migrationDataSource;
+    private @Nullable String application;
     private @Nullable EmailAddress from;
     private @Nullable String fromName;
 
@@ -67,14 +64,12 @@ public final class MailOutboxBuilder {
     private Consumer<String> onComplaint = address -> {};
 
     MailOutboxBuilder(DataSource dataSource) {
-        this.dataSource = Objects.requireNonNull(dataSource, "dataSource");
-        this.store = null;
+        database = new DatabaseOptions(Objects.requireNonNull(dataSource, "dataSource"), null);
     }
 
     /** Lets our tests put a store in place of the one that a data source would choose. */
     MailOutboxBuilder(OutboxStore store) {
-        this.dataSource = null;
-        this.store = Objects.requireNonNull(store, "store");
+        database = new DatabaseOptions(null, Objects.requireNonNull(store, "store"));
     }
 
     /** Sends through this SMTP server. It cannot be combined with {@link #url}. */
@@ -113,7 +108,7 @@ public final class MailOutboxBuilder {
     }
 
     /**
-     * Sends only to these recipients, and captures every other email, including those that are already queued. An entry is
+     * Sends only to these recipients, and captures every other email. An entry is
      * a whole address, or a whole domain without its subdomains, such as {@code *@shop.example}. Case is ignored.
      *
      * @throws IllegalArgumentException if an entry is invalid, or there is none
@@ -210,7 +205,7 @@ public final class MailOutboxBuilder {
         require(
                 schema.matches("[a-z_][a-z0-9_]{0,62}"),
                 "schema must be up to 63 lower-case letters, digits or underscores");
-        this.schema = schema;
+        database.schema = schema;
         return this;
     }
 
@@ -219,7 +214,7 @@ public final class MailOutboxBuilder {
      * database is unavailable, and the first use detects the database instead.
      */
     public MailOutboxBuilder skipMigrations() {
-        migrate = false;
+        database.migrates = false;
         return this;
     }
 
@@ -228,7 +223,7 @@ public final class MailOutboxBuilder {
      * outbox's role is then granted the use of them.
      */
     public MailOutboxBuilder migrationDataSource(DataSource privileged) {
-        migrationDataSource = privileged;
+        database.privileged = privileged;
         return this;
     }
 
@@ -239,7 +234,7 @@ public final class MailOutboxBuilder {
      * @throws OutboxStoreException if the database is unavailable
      */
     public boolean isMigrated() {
-        return OutboxStoreException.translating(database()::isMigrated);
+        return OutboxStoreException.translating(database.schemaOnly()::isMigrated);
     }
 
     /**
@@ -249,7 +244,18 @@ public final class MailOutboxBuilder {
      * @throws OutboxStoreException if the database is unavailable, or the history cannot be read
      */
     public String migrationSql() {
-        return OutboxStoreException.translating(database()::migrationSql);
+        return OutboxStoreException.translating(database.schemaOnly()::migrationSql);
+    }
+
+    /**
+     * Is for a framework that builds the outbox now, and starts it later. Emails are then marked with this process's origin from the
+     * beginning, and the name is part of that origin.
+     *
+     * @param name the application's name, or an empty string
+     */
+    public MailOutboxBuilder sendsFor(String name) {
+        application = Objects.requireNonNull(name, "name");
+        return this;
     }
 
     /** Sets how many emails this process sends to a provider at once, from 1 to 100. The default is 4. */
@@ -540,17 +546,15 @@ public final class MailOutboxBuilder {
      */
     public JdbcMailOutbox build() {
         try (Preloading preloading = new Preloading()) {
-            if (store == null) {
-                preloading.start(OutboxDatabase::loadJooq);
-            }
+            database.preload(preloading);
             OutboxOptions checked = options.build();
             Sending sending = new Sending(
                     providers.choose(InstantSource.system()), from, fromName, fallbackFrom, Map.copyOf(spellings));
             sending.warnAboutUnencryptedLogins();
-            OutboxDatabase.Opened opened = store == null
-                    ? OutboxStoreException.translating(() -> openDatabase(preloading))
-                    : OutboxDatabase.Opened.unchecked(store);
-            JdbcMailOutbox outbox = new JdbcMailOutbox(checked, opened, wiring(sending));
+            LibraryWiring wiring = wiring(sending);
+            OwnOrigin origin = new OwnOrigin(application, wiring.wayOut().orElse(null));
+            OutboxDatabase.Opened opened = database.open(origin, preloading);
+            JdbcMailOutbox outbox = new JdbcMailOutbox(checked, opened, wiring);
             MailLibraryCheck.run(sending.composesEmails());
             if (opened.isAvailable()) {
                 outbox.runtime
@@ -575,13 +579,5 @@ public final class MailOutboxBuilder {
                 List.copyOf(listeners),
                 cipher,
                 InstantSource.system());
-    }
-
-    private OutboxDatabase database() {
-        return OutboxDatabase.of(Objects.requireNonNull(dataSource), schema);
-    }
-
-    private OutboxDatabase.Opened openDatabase(Preloading preloading) {
-        return database().open(migrate, migrationDataSource, preloading);
     }
 }

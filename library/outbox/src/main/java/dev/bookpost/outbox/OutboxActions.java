@@ -1,6 +1,7 @@
 package dev.bookpost.outbox;
 
 import dev.bookpost.application.outbox.operations.DeadBatches;
+import dev.bookpost.application.outbox.operations.HandOvers;
 import dev.bookpost.application.outbox.operations.Operations;
 import dev.bookpost.application.outbox.operations.Operator;
 import dev.bookpost.application.outbox.operations.QueuedEmails;
@@ -143,6 +144,22 @@ public final class OutboxActions {
             RemovalLog.erasedAddress(oldest);
         });
         outbox.wakeUp();
+    }
+
+    /**
+     * Gives the emails that wait for another origin to this process or, if it does not send, to the only one that does. That includes
+     * scheduled and dead emails. It uses many short transactions, so call it again if the database fails.
+     *
+     * @param origin the id of one of {@link JdbcMailOutbox#waitingOrigins}, or null for the only one
+     * @return how many queued emails it has moved, which is zero if none wait for that origin
+     * @throws IllegalStateException if no running process can send, or there are several origins or senders to choose from
+     */
+    public int handOver(@Nullable String origin) {
+        HandOvers handOvers = outbox.operationsOf(operator).handOvers();
+        return wakingUp(OutboxStoreException.translating(() -> handOvers
+                .choose(origin, null, outbox.database.origin().get())
+                .map(handOvers::apply)
+                .orElse(0)));
     }
 
     /** A change can make emails due, even a discard: the next email of its group no longer waits. */

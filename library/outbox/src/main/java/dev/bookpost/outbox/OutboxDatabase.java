@@ -7,11 +7,11 @@ import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.db.schema.PostgresScript;
 import dev.bookpost.db.schema.PrefixedMigrations;
 import dev.bookpost.db.schema.SchemaPart;
+import dev.bookpost.domain.outbox.origins.SenderSetup;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.persistence.jdbc.OwnConnections;
 import dev.bookpost.persistence.outbox.mysql.MysqlOutboxStore;
 import dev.bookpost.persistence.outbox.mysql.MysqlWriteCheck;
-import dev.bookpost.persistence.outbox.postgres.ApplicationSchema;
 import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.postgres.PostgresWriteCheck;
 import dev.bookpost.persistence.outbox.sql.SqlFirewall;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * @param schema on other databases than PostgreSQL, the prefix of the table names
  */
 @NullMarked
-record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChosen) {
+record OutboxDatabase(DataSource dataSource, String schema, OwnOrigin origin) {
 
     /** MySQL allows 64 characters in the name of a table or index. */
     private static final int MAX_PREFIX = 40;
@@ -47,13 +47,18 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
 
     /**
      * @param writeCheck throws if a privilege or a setting would stop sending. An unavailable database passes
+     * @param detect connects, and tells the origin the default schema
      * @param isAvailable whether the database is known to be available, so that using the store will not hold up a start
      */
-    record Opened(OutboxStore store, Runnable writeCheck, boolean isAvailable) {
+    record Opened(OutboxStore store, OwnOrigin origin, Runnable writeCheck, Runnable detect, boolean isAvailable) {
 
-        /** Takes a store whose database is not asked anything at the start. */
-        static Opened unchecked(OutboxStore store) {
-            return new Opened(store, () -> {}, false);
+        /** Takes a store whose database is not asked anything. */
+        static Opened unchecked(OutboxStore store, OwnOrigin origin) {
+            return new Opened(store, origin, () -> {}, () -> origin.setSchema(""), false);
+        }
+
+        SenderSetup setup() {
+            return origin.setup(detect);
         }
     }
 
@@ -67,8 +72,8 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
     }
 
     /** Takes the option {@code schema}, or null if it is not set. */
-    static OutboxDatabase of(DataSource dataSource, @Nullable String schema) {
-        return new OutboxDatabase(dataSource, Objects.requireNonNullElse(schema, "bookpost"), schema != null);
+    static OutboxDatabase of(DataSource dataSource, @Nullable String schema, OwnOrigin origin) {
+        return new OutboxDatabase(dataSource, Objects.requireNonNullElse(schema, "bookpost"), origin);
     }
 
     boolean isMigrated() {
@@ -116,7 +121,7 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
             preloading.start(() -> store(new Detected(DatabaseKind.POSTGRESQL, null)));
             OutboxStore deferred = DeferredPort.store(
                     connection -> store(connection == null ? detect() : detectForCaller(connection)), this::ping);
-            return Opened.unchecked(deferred);
+            return new Opened(deferred, origin, () -> {}, this::detect, false);
         }
         if (database.kind() != DatabaseKind.POSTGRESQL) {
             migrations(dataSource, database); // checks the names, which must not wait for the first call
@@ -125,7 +130,11 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
         // If the loading fails, the first call fails with the cause.
         preloading.start(() -> store(database));
         return new Opened(
-                outsideTransaction(() -> open(database, migrate, privileged)), () -> requireWritable(database), true);
+                outsideTransaction(() -> open(database, migrate, privileged)),
+                origin,
+                () -> requireWritable(database),
+                this::detect,
+                true);
     }
 
     private OutboxStore open(Detected database, boolean migrate, @Nullable DataSource privileged) {
@@ -195,14 +204,12 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
         synchronized (LOADING_JOOQ) {
             loadJooq();
             return switch (database.kind()) {
-                case POSTGRESQL ->
-                    new JooqOutboxStore(
-                            dataSource,
-                            schema,
-                            database.name() == null ? null : new ApplicationSchema(database.name(), isSchemaChosen));
-                case MYSQL -> new MysqlOutboxStore(dataSource, SQLDialect.MYSQL, database.requireName(), prefix());
-                case MARIADB -> new MysqlOutboxStore(dataSource, SQLDialect.MARIADB, database.requireName(), prefix());
-                case H2 -> new MysqlOutboxStore(dataSource, SQLDialect.H2, database.requireName(), prefix());
+                case POSTGRESQL -> new JooqOutboxStore(dataSource, schema, origin);
+                case MYSQL ->
+                    new MysqlOutboxStore(dataSource, SQLDialect.MYSQL, database.requireName(), prefix(), origin);
+                case MARIADB ->
+                    new MysqlOutboxStore(dataSource, SQLDialect.MARIADB, database.requireName(), prefix(), origin);
+                case H2 -> new MysqlOutboxStore(dataSource, SQLDialect.H2, database.requireName(), prefix(), origin);
             };
         }
     }
@@ -215,10 +222,6 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
     /** Asks the pool only if the caller's connection may have been switched away from the database in its URL. */
     private Detected detectForCaller(Connection connection) throws SQLException {
         Detected database = detect(connection);
-        if (database.kind() == DatabaseKind.POSTGRESQL) {
-            return new Detected(
-                    database.kind(), null); // the caller's schema may be a tenant's, and not the application's default
-        }
         boolean isMysql = database.kind() == DatabaseKind.MYSQL || database.kind() == DatabaseKind.MARIADB;
         String url = String.valueOf(connection.getMetaData().getURL()).replaceFirst("\\?.*", "");
         return isMysql && !url.endsWith("/" + database.name()) ? detect() : database;
@@ -226,7 +229,11 @@ record OutboxDatabase(DataSource dataSource, String schema, boolean isSchemaChos
 
     private Detected detect() {
         try {
-            return OwnConnections.call(dataSource, OutboxDatabase::detect);
+            Detected database = OwnConnections.call(dataSource, OutboxDatabase::detect);
+            // On other databases, applications with different schemas have different tables.
+            origin.setSchema(
+                    database.kind() == DatabaseKind.POSTGRESQL ? Objects.requireNonNullElse(database.name(), "") : "");
+            return database;
         } catch (SQLException e) {
             throw unavailable(e);
         }

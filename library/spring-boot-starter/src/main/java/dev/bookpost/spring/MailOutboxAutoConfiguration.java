@@ -143,6 +143,9 @@ public class MailOutboxAutoConfiguration {
         mail.refuseServerBesideUrl(properties, context);
         DataSource database = connections.open(properties.dispatch());
         MailOutboxBuilder builder = MailOutbox.builder(database);
+        if (properties.dispatch()) {
+            builder.sendsFor(context.getEnvironment().getProperty("spring.application.name", ""));
+        }
         mail.setAddresses(builder);
         properties.applyTo(builder);
         SendingProperties sending = SendingProperties.of(context.getEnvironment());

@@ -8,6 +8,8 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.OriginRepository;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
@@ -260,6 +262,17 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
     @Override
     public OutboxRepository skippingDomains(Set<String> domains) {
         return this;
+    }
+
+    /** Only one process uses it. */
+    @Override
+    public OutboxRepository ofOrigins(Set<Origin> origins) {
+        return this;
+    }
+
+    @Override
+    public OriginRepository origins() {
+        throw new UnsupportedOperationException("An outbox in memory has no origins");
     }
 
     /** All contents are already in memory. */

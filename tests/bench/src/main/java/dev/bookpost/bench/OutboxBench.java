@@ -6,9 +6,14 @@ import dev.bookpost.application.outbox.dispatch.Dispatcher;
 import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.application.outbox.dispatch.Providers;
 import dev.bookpost.application.outbox.heldemails.HeldEmails;
+import dev.bookpost.application.outbox.origins.OriginClaims;
 import dev.bookpost.application.outbox.routing.ProviderAssignments;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.SenderSetup;
+import dev.bookpost.domain.outbox.origins.WayOut;
 import dev.bookpost.domain.outbox.rules.MailRules;
 import dev.bookpost.domain.outbox.store.ClaimSource;
+import dev.bookpost.domain.outbox.store.OutboxTransactions;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.ValidatedEmails;
@@ -24,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -88,11 +94,49 @@ final class OutboxBench {
                             .limit(200)
                             .toList());
         }
+        claimsBesideOtherOrigin(run);
+    }
+
+    /** Claims beside the backlog of a process that is running with other settings. */
+    private static void claimsBesideOtherOrigin(BenchRun run) throws IOException {
+        try (Installation alone = new Installation(run);
+                Installation shared = new Installation(run)) {
+            Origin other = setupOf("blog").origin();
+            shared.enqueue(run.size(100_000));
+            shared.sql.execute("update email_outbox set origin = ?", other.id());
+            List<DoubleSupplier> claims = new ArrayList<>();
+            for (Installation site : List.of(alone, shared)) {
+                site.enqueue(200 * DispatcherSettings.DEFAULT.batch());
+                site.sql.execute("vacuum analyze");
+                OriginClaims own = new OriginClaims(
+                        new JooqOutboxStore(site.pool, null),
+                        ClaimSource.QUEUE,
+                        () -> setupOf("shop"),
+                        false,
+                        InstantSource.system());
+                own.lookForOthers();
+                claims.add(() -> timeClaim(own, own));
+            }
+            run.report(
+                    "Time of a claim: beside due emails of another origin / without them",
+                    Stream.generate(() -> claims.getLast().getAsDouble()
+                                    / claims.getFirst().getAsDouble())
+                            .limit(200)
+                            .toList());
+        }
+    }
+
+    private static SenderSetup setupOf(String application) {
+        return new SenderSetup(application, "", new WayOut(WayOut.Kind.UNKNOWN, "bench", "", "", false, false));
     }
 
     private static double timeClaim(Installation site) {
+        return timeClaim(new JooqOutboxStore(site.pool, null), ClaimSource.QUEUE);
+    }
+
+    private static double timeClaim(OutboxTransactions store, ClaimSource source) {
         long begin = System.nanoTime();
-        new ClaimEmailsUseCase(new JooqOutboxStore(site.pool, null), ClaimSource.QUEUE, RULES, NO_OBSERVER)
+        new ClaimEmailsUseCase(store, source, RULES, NO_OBSERVER)
                 .claimDue(
                         DispatcherSettings.DEFAULT.batch(),
                         Set.of(),

@@ -13,6 +13,7 @@ import dev.bookpost.http.outbox.console.inbox.InboxPage;
 import dev.bookpost.http.outbox.console.list.EmailExport;
 import dev.bookpost.http.outbox.console.list.ListPage;
 import dev.bookpost.http.outbox.console.list.SearchForm;
+import dev.bookpost.http.outbox.console.overview.HandOverPage;
 import dev.bookpost.http.outbox.console.overview.OverviewPage;
 import dev.bookpost.http.outbox.console.overview.Overviews;
 import dev.bookpost.http.outbox.console.standalone.StandaloneConsole;
@@ -50,6 +51,8 @@ public final class Console {
         routes = List.of(
                 new Route("GET", "", visit -> OverviewPage.show(visit, overviews)),
                 new Route("POST", "", OverviewPage::pauseOrResume),
+                new Route("GET", "/hand-over", HandOverPage::ask),
+                new Route("POST", "/hand-over", HandOverPage::act),
                 new Route("GET", "/relay", TestPage::showForm),
                 new Route("POST", "/relay", withForm(TestPage::send, TestPage::showForm, List.of("to", "from"))),
                 new Route("GET", "/alerts", visit -> visit.redirect("")),

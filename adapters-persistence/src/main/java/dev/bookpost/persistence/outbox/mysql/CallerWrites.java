@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.contents.NewMessage;
 import dev.bookpost.domain.outbox.contents.References;
 import dev.bookpost.domain.outbox.contents.StoredCodes;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -44,14 +45,14 @@ import org.jspecify.annotations.Nullable;
  * can enqueueing an email whose siblings were sent during the transaction.
  */
 @NullMarked
-record CallerWrites(DSLContext db, @Nullable String subject) {
+record CallerWrites(DSLContext db, Origin origin, @Nullable String subject) {
 
     static final Condition IS_WITHDRAWABLE = Lane.IS_WAITING.or(Lane.DEAD.hasEmail());
 
     private static final int ENGINE_LACKS_SAVEPOINTS = 1178;
 
     CallerWrites keeping(@Nullable String keptSubject) {
-        return new CallerWrites(db, keptSubject);
+        return new CallerWrites(db, origin, keptSubject);
     }
 
     /** Chooses the id and the secret of each new row. */
@@ -197,6 +198,7 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
                 .set(EMAIL.EXPIRES_AT, message.expiresAt())
                 .set(EMAIL.STATE, MailState.PENDING.name())
                 .set(EMAIL.LOG, "[]")
+                .set(EMAIL.ORIGIN, origin.id())
                 .set(subject == null ? Map.of() : Map.of(EMAIL.SUBJECT, subject)) // the column may not be migrated yet
                 .execute();
     }

@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Publication;
 import dev.bookpost.domain.outbox.contents.EncodedEmail;
 import dev.bookpost.domain.outbox.contents.NewMail;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
 import dev.bookpost.persistence.outbox.mysql.generated.tables.Email;
 import dev.bookpost.persistence.outbox.sql.StoredJson;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -30,24 +32,34 @@ import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.Record1;
-import org.jooq.Result;
+import org.jooq.Select;
 import org.jooq.SelectConditionStep;
 import org.jooq.SelectJoinStep;
 import org.jooq.SelectLimitStep;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds emails with one query and locks them with another. A locking query cannot decide which email is the first of its
  * group: it reads the latest rows while its subquery reads a snapshot, so it would take two that were just committed.
+ *
+ * @param claimable null for every origin
  */
 @NullMarked
-record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
+record Claims(
+        DSLContext db,
+        ClaimLimits limits,
+        Set<String> skippedDomains,
+        @Nullable Set<Origin> claimable) {
 
     static final Condition HAS_KNOWN_VERSION = EMAIL.VERSION.le(NewMail.VERSION);
 
     private static final int MAX_CANDIDATES = 500;
+    private static final Comparator<Record> IN_QUEUE_ORDER = Comparator.comparing(
+                    (Record row) -> row.get(EMAIL.NEXT_ATTEMPT_AT))
+            .thenComparing(row -> row.get(EMAIL.SEQ));
     private static final Field<Instant> READ_AT = Sql.NOW.as("read_at");
     private static final Field<UUID> SUPPRESSED_BY = DSL.field(
                     DSL.select(SUPPRESSION.EMAIL_ID).from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)))
@@ -113,13 +125,27 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
         Condition isReady = skippedDomains.stream()
                 .map(domain -> DSL.not(EMAIL.RECIPIENT.endsWith("@" + domain)))
                 .reduce(isFirstOfItsGroup(db), Condition::and);
-        List<Mail> mails = lock(Lane.index(db), Lane.URGENT.hasEmail().and(Lane.IS_DUE), isReady, limit);
-        mails.addAll(lock(Lane.index(db), Lane.BULK.hasEmail().and(Lane.IS_DUE), isReady, limit - mails.size()));
+        List<Condition> ofEachOrigin =
+                Objects.requireNonNullElseGet(claimable, new MysqlOrigins(db)::withEmails).stream()
+                        .map(origin -> EMAIL.ORIGIN.eq(origin.id()).and(isReady))
+                        .toList();
+        List<Mail> mails = new ArrayList<>();
+        for (Lane lane : List.of(Lane.URGENT, Lane.BULK)) {
+            mails.addAll(
+                    lock(Lane.indexByOrigin(db), lane.hasEmail().and(Lane.IS_DUE), ofEachOrigin, limit - mails.size()));
+        }
         return mails;
     }
 
     Optional<Mail> lockAbandoned() {
-        Condition isAbandoned = Lane.SENDING.hasEmail().and(Lane.IS_DUE);
+        Condition isAbandoned = Lane.SENDING
+                .hasEmail()
+                .and(Lane.IS_DUE)
+                .and(
+                        claimable == null
+                                ? DSL.noCondition()
+                                : EMAIL.ORIGIN.in(
+                                        claimable.stream().map(Origin::id).toList()));
         for (Record candidate : candidates(Lane.index(db), isAbandoned)
                 .orderBy(EMAIL.BULK, EMAIL.SEQ)
                 .limit(MAX_CANDIDATES)
@@ -133,7 +159,7 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
     }
 
     List<Mail> lockPublished(Map<UUID, UUID> leases, int limit) {
-        return lock(Sql.byKey(db, EMAIL), isPublished(leases), EMAIL.ID.in(leases.keySet()), limit);
+        return lock(Sql.byKey(db, EMAIL), isPublished(leases), List.of(EMAIL.ID.in(leases.keySet())), limit);
     }
 
     /** It does not matter which email has which lease, because all of them belong to publishers. */
@@ -141,18 +167,19 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
         return EMAIL.STATE.eq(MailState.PUBLISHED.name()).or(EMAIL.LEASE.in(Set.copyOf(leases.values())));
     }
 
-    /** Reads further while other transactions are taking the same candidates. */
-    private List<Mail> lock(Table<?> index, Condition recheckedUnderLock, Condition candidateFilter, int limit) {
+    /**
+     * Reads further while other transactions are taking the same candidates.
+     *
+     * @param ranges the parts of the index that have candidates
+     */
+    private List<Mail> lock(Table<?> index, Condition recheckedUnderLock, List<Condition> ranges, int limit) {
         // By id, because an email whose time has just changed can be on two pages.
         Map<UUID, Record> locked = new HashMap<>();
         Condition isUnseen = DSL.noCondition();
         int pageSize = Math.min(limit, MAX_CANDIDATES);
-        while (locked.size() < limit) {
-            Result<Record> page = candidates(index, DSL.and(recheckedUnderLock, isUnseen, candidateFilter))
-                    .orderBy(EMAIL.NEXT_ATTEMPT_AT, EMAIL.SEQ)
-                    .limit(pageSize)
-                    .fetch();
-            if (page.isNotEmpty()) {
+        while (locked.size() < limit && !ranges.isEmpty()) {
+            List<Record> page = firstCandidates(index, recheckedUnderLock.and(isUnseen), ranges, pageSize);
+            if (!page.isEmpty()) {
                 lockAvailable(page, recheckedUnderLock, limit - locked.size())
                         .forEach(row -> locked.put(row.get(EMAIL.ID), row));
             }
@@ -167,10 +194,23 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
                             .or(EMAIL.SEQ.gt(page.getLast().get(EMAIL.SEQ))));
             pageSize = Math.min(2 * pageSize, MAX_CANDIDATES);
         }
-        return load(locked.values().stream()
-                .sorted(Comparator.comparing((Record row) -> row.get(EMAIL.NEXT_ATTEMPT_AT))
-                        .thenComparing(row -> row.get(EMAIL.SEQ)))
-                .toList());
+        return load(locked.values().stream().sorted(IN_QUEUE_ORDER).toList());
+    }
+
+    /** Reads each range by itself, because the index has the queue's order only within one. */
+    private List<Record> firstCandidates(Table<?> index, Condition condition, List<Condition> ranges, int limit) {
+        return ranges.stream()
+                .<Select<Record>>map(range -> db.selectFrom(candidates(index, condition.and(range))
+                        .orderBy(EMAIL.NEXT_ATTEMPT_AT, EMAIL.SEQ)
+                        .limit(limit)
+                        .asTable(EMAIL)))
+                .reduce(Select::unionAll)
+                .orElseThrow()
+                .fetch()
+                .stream()
+                .sorted(IN_QUEUE_ORDER)
+                .limit(limit)
+                .toList();
     }
 
     private List<Record> lockAvailable(List<Record> candidates, Condition condition, int limit) {

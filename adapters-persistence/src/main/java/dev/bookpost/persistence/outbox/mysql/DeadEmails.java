@@ -4,6 +4,7 @@ import static dev.bookpost.persistence.outbox.mysql.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.outbox.mysql.generated.Tables.SUPPRESSION;
 
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.rules.RequeueRule;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OperatorRepository.DeadMail;
@@ -39,7 +40,8 @@ record DeadEmails(DSLContext db) {
                 .sorted(Comparator.comparingLong(RequeueRule.Facts::seq))
                 .limit(limit)
                 .toList();
-        return RequeueRule.judge(found, filter, new MysqlOperatorRepository(db), this::followedOnlyByStopped);
+        return RequeueRule.judge(
+                found, filter, new MysqlOperatorRepository(db, Origin.UNMARKED), this::followedOnlyByStopped);
     }
 
     private Set<UUID> followedOnlyByStopped(List<UUID> ids) {

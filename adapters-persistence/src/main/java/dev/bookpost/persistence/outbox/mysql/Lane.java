@@ -27,6 +27,11 @@ enum Lane {
         return Sql.forceIndex(db, EMAIL, "by_lane");
     }
 
+    /** Orders each lane by origin first. */
+    static Table<?> indexByOrigin(DSLContext db) {
+        return Sql.forceIndex(db, EMAIL, "by_origin");
+    }
+
     /** Matches the lanes that hold emails in these states. */
     static Condition hasAny(Set<MailState> states) {
         return EMAIL.LANE.in(states.stream()

@@ -32,6 +32,8 @@ final class MysqlHeartbeats {
                     DISPATCHER.SEEN_AT,
                     DISPATCHER.WRITTEN_AT,
                     DISPATCHER.RELAY_STATE,
+                    DISPATCHER.ORIGIN,
+                    DISPATCHER.IS_CONSUMER,
                     DISPATCHER.DUMP_PROBE.ne(DUMP_PROBE)),
             new Heartbeats.Providers(PROVIDER.DISPATCHER, PROVIDER.SEEN_AT, PROVIDER.STATE),
             new Heartbeats.Control(CONTROL.RETRY_AT, CONTROL.RESTORED, CONTROL.RESTORED_AT, CONTROL.ID.eq(1)),
@@ -43,9 +45,16 @@ final class MysqlHeartbeats {
     static HeartbeatReply write(DSLContext db, UUID dispatcher, DispatcherReport report) {
         RelayState relay = report.state();
         Map<Field<?>, Field<?>> figures = Map.of(
-                DISPATCHER.LAST_ERROR, DSL.val(report.lastError(), DISPATCHER.LAST_ERROR),
-                DISPATCHER.SENDS_PER_SECOND, DSL.val(report.sendsPerSecond()),
-                DISPATCHER.SLOW_SENDS, DSL.val(report.slowSends()));
+                DISPATCHER.LAST_ERROR,
+                DSL.val(report.lastError(), DISPATCHER.LAST_ERROR),
+                DISPATCHER.SENDS_PER_SECOND,
+                DSL.val(report.sendsPerSecond()),
+                DISPATCHER.SLOW_SENDS,
+                DSL.val(report.slowSends()),
+                DISPATCHER.ORIGIN,
+                DSL.val(report.claimant().origin().id()),
+                DISPATCHER.IS_CONSUMER,
+                DSL.val(report.claimant().isConsumer()));
         int updated = db.update(DISPATCHER) // MySQL assigns from left to right, so the state comes after its use
                 .set(
                         DISPATCHER.RELAY_SINCE,
@@ -68,6 +77,6 @@ final class MysqlHeartbeats {
                             .set(DISPATCHER.SEEN_AT, Sql.NOW),
                     DISPATCHER.ID);
         }
-        return HEARTBEATS.reply(db, dispatcher, Heartbeats.NO_OTHER_SCHEMA);
+        return HEARTBEATS.reply(db, dispatcher);
     }
 }

@@ -19,6 +19,8 @@ import dev.bookpost.domain.outbox.capture.CaptureRepository;
 import dev.bookpost.domain.outbox.health.BusyRecipient;
 import dev.bookpost.domain.outbox.health.Overview;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.OriginRepository;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.LossRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
@@ -40,14 +42,13 @@ import java.util.Set;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Field;
 import org.jooq.SortOrder;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 /** The outbox as operators see it, inside an open transaction. */
 @NullMarked
-record MysqlOperatorRepository(DSLContext db) implements OperatorRepository {
+record MysqlOperatorRepository(DSLContext db, Origin origin) implements OperatorRepository {
 
     @Override
     public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
@@ -69,7 +70,7 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository {
 
     @Override
     public Optional<Mail> findUnfinished(UUID id) {
-        Claims claims = new Claims(db, StoreConventions.NO_LIMITS, Set.of());
+        Claims claims = new Claims(db, StoreConventions.NO_LIMITS, Set.of(), null);
         return Claims.select(db, EMAIL.PAYLOAD, EMAIL.CONTENT_ID)
                 .where(EMAIL.ID.eq(id), Lane.IS_UNFINISHED)
                 .fetchOptional()
@@ -179,13 +180,19 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository {
     public void setPaused(boolean paused, String operator) {
         LoggedAction resumed = isPaused() ? LoggedAction.RESUMED : LoggedAction.RETRIED;
         new Acts(db).add(UUID.randomUUID(), operator, paused ? LoggedAction.PAUSED : resumed, 0);
-        Field<Instant> since = paused ? Sql.NOW : DSL.val(null, CONTROL.PAUSED_SINCE);
+        requestRetry();
+        db.update(CONTROL)
+                .set(CONTROL.PAUSED_SINCE, paused ? Sql.NOW : DSL.val(null, CONTROL.PAUSED_SINCE))
+                .where(CONTROL.ID.eq(1))
+                .execute();
+    }
+
+    @Override
+    public void requestRetry() {
         db.insertInto(CONTROL) // a test cleaner may have removed the row
                 .set(CONTROL.ID, 1)
-                .set(CONTROL.PAUSED_SINCE, since)
                 .set(CONTROL.RETRY_AT, Sql.NOW)
                 .onDuplicateKeyUpdate()
-                .set(CONTROL.PAUSED_SINCE, since)
                 .set(CONTROL.RETRY_AT, Sql.NOW)
                 .execute();
     }
@@ -224,7 +231,7 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository {
 
     @Override
     public ResendRepository resends() {
-        return new MysqlResendRepository(db);
+        return new MysqlResendRepository(db, origin);
     }
 
     @Override
@@ -239,8 +246,8 @@ record MysqlOperatorRepository(DSLContext db) implements OperatorRepository {
 
     /** The tables are in the connection's own database or schema, so no other application shares them by accident. */
     @Override
-    public List<String> conflictingSchemas() {
-        return List.of();
+    public OriginRepository origins() {
+        return new MysqlOrigins(db);
     }
 
     @Override

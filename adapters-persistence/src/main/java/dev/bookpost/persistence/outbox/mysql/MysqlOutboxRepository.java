@@ -5,6 +5,8 @@ import static dev.bookpost.persistence.outbox.mysql.generated.Tables.EMAIL;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.OriginRepository;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
@@ -33,17 +35,27 @@ import org.jspecify.annotations.NullMarked;
 record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepository {
 
     MysqlOutboxRepository(DSLContext db) {
-        this(db, new Claims(db, StoreConventions.NO_LIMITS, Set.of()));
+        this(db, new Claims(db, StoreConventions.NO_LIMITS, Set.of(), null));
     }
 
     @Override
     public OutboxRepository within(ClaimLimits limits) {
-        return new MysqlOutboxRepository(db, new Claims(db, limits, claims.skippedDomains()));
+        return new MysqlOutboxRepository(db, new Claims(db, limits, claims.skippedDomains(), claims.claimable()));
     }
 
     @Override
     public OutboxRepository skippingDomains(Set<String> domains) {
-        return new MysqlOutboxRepository(db, new Claims(db, claims.limits(), domains));
+        return new MysqlOutboxRepository(db, new Claims(db, claims.limits(), domains, claims.claimable()));
+    }
+
+    @Override
+    public OutboxRepository ofOrigins(Set<Origin> origins) {
+        return new MysqlOutboxRepository(db, new Claims(db, claims.limits(), claims.skippedDomains(), origins));
+    }
+
+    @Override
+    public OriginRepository origins() {
+        return new MysqlOrigins(db);
     }
 
     @Override

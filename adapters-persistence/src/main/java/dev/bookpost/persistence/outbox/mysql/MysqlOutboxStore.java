@@ -14,12 +14,12 @@ import dev.bookpost.domain.outbox.contents.SiblingEmails;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.domain.outbox.health.AlertRepository;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.persistence.outbox.sql.Autocommit;
 import dev.bookpost.persistence.outbox.sql.FloodQueries;
-import dev.bookpost.persistence.outbox.sql.Heartbeats;
 import dev.bookpost.persistence.outbox.sql.JooqCaptures;
 import dev.bookpost.persistence.outbox.sql.JooqTally;
 import java.sql.Connection;
@@ -32,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
@@ -67,10 +68,18 @@ public final class MysqlOutboxStore implements OutboxStore {
     private static final int SECOND_CONNECTION_SECONDS = 3;
 
     private final OwnTransactions transactions;
+    private final Supplier<Origin> origin;
     private final ParkedGroups parkedGroups = new ParkedGroups();
 
     /** Uses the tables with this prefix in this database, or on H2 in this schema. */
     public MysqlOutboxStore(DataSource dataSource, SQLDialect dialect, String database, String prefix) {
+        this(dataSource, dialect, database, prefix, () -> Origin.UNMARKED);
+    }
+
+    /** Also takes what gives the mark for each new email and copy. */
+    public MysqlOutboxStore(
+            DataSource dataSource, SQLDialect dialect, String database, String prefix, Supplier<Origin> origin) {
+        this.origin = origin;
         transactions = new OwnTransactions(
                 dataSource, H2FreshReads.addTo(TableNames.configuration(dialect, database, prefix)));
     }
@@ -105,7 +114,7 @@ public final class MysqlOutboxStore implements OutboxStore {
         // The original of a duplicate can be newer than the caller's snapshot. Locking it would block its sender.
         return write(connection, writes -> writes.trackingCode(id, shared))
                 .or(() -> onSecondConnection(
-                        db -> new CallerWrites(db, null).trackingCode(id, shared), Optional.empty()));
+                        db -> new CallerWrites(db, origin.get(), null).trackingCode(id, shared), Optional.empty()));
     }
 
     @Override
@@ -137,7 +146,7 @@ public final class MysqlOutboxStore implements OutboxStore {
     /** Throws the driver's own exception, so that the application recognises a deadlock. */
     private <R> R write(Connection connection, Function<CallerWrites, R> work) throws SQLException {
         try {
-            return work.apply(new CallerWrites(transactions.on(connection), null));
+            return work.apply(new CallerWrites(transactions.on(connection), origin.get(), null));
         } catch (DataAccessException e) {
             throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getMessage(), e);
         }
@@ -150,7 +159,7 @@ public final class MysqlOutboxStore implements OutboxStore {
 
     @Override
     public <R> R manage(Function<OperatorRepository, R> work) {
-        return transactions.call(db -> work.apply(new MysqlOperatorRepository(db)));
+        return transactions.call(db -> work.apply(new MysqlOperatorRepository(db, origin.get())));
     }
 
     @Override
@@ -173,7 +182,7 @@ public final class MysqlOutboxStore implements OutboxStore {
         return Autocommit.call(
                 transactions.dataSource(),
                 connection -> MysqlHeartbeats.HEARTBEATS.renew(
-                        transactions.on(connection), dispatcher, retryAt, extraLifetime, Heartbeats.NO_OTHER_SCHEMA));
+                        transactions.on(connection), dispatcher, retryAt, extraLifetime));
     }
 
     @Override

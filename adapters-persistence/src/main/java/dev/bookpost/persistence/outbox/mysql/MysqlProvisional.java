@@ -4,6 +4,7 @@ import static dev.bookpost.persistence.outbox.mysql.generated.Tables.DEDUP;
 import static dev.bookpost.persistence.outbox.mysql.generated.Tables.EMAIL;
 
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.store.ProvisionalRepository;
 import dev.bookpost.persistence.outbox.sql.StoredReasons;
 import java.time.Duration;
@@ -79,7 +80,8 @@ record MysqlProvisional(DSLContext db) implements ProvisionalRepository {
         if (owner != null) {
             return owner.equals(id);
         }
-        boolean isTaken = new CallerWrites(db, null).reserve(key, id).equals(id);
+        boolean isTaken =
+                new CallerWrites(db, Origin.UNMARKED, null).reserve(key, id).equals(id);
         if (isTaken) {
             db.update(Sql.byKey(db, EMAIL))
                     .set(EMAIL.DEDUP_KEY, key)

@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.contents.EncodedEmail;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.resend.StoredContents;
@@ -99,8 +100,16 @@ final class MysqlResendRepository extends SqlResendRepository {
     /** The envelope is always in the email's own row. Quotes inside strings are escaped, so this matches only a key. */
     private static final String SENSITIVE = "\"sensitive\":true";
 
+    private final Origin origin;
+
     MysqlResendRepository(DSLContext db) {
+        this(db, Origin.UNMARKED);
+    }
+
+    /** Takes the mark for copies. */
+    MysqlResendRepository(DSLContext db, Origin origin) {
         super(db, TABLES);
+        this.origin = origin;
     }
 
     @Override
@@ -196,6 +205,7 @@ final class MysqlResendRepository extends SqlResendRepository {
                 .set(EMAIL.STATE, MailState.PENDING.name())
                 .set(EMAIL.LOG, "[]")
                 .set(EMAIL.SUBJECT, copy.keptSubject())
+                .set(EMAIL.ORIGIN, origin.id())
                 .execute();
         return id;
     }

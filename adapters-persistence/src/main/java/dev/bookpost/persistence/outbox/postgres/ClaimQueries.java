@@ -15,6 +15,8 @@ import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.JSONB;
+import org.jooq.Select;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.NullMarked;
@@ -48,6 +50,7 @@ final class ClaimQueries {
     static final Field<String[]> SKIPPED_DOMAINS = DSL.param("skipped_domains", String[].class);
     static final Field<OffsetDateTime> AFTER_TIME = DSL.param("after_time", OffsetDateTime.class);
     static final Field<Long> AFTER_SEQ = DSL.param("after_seq", Long.class);
+    static final Field<String[]> ORIGINS = DSL.param("origins", String[].class);
     static final Field<UUID[]> IDS = DSL.param("ids", UUID[].class);
     static final Field<UUID[]> LEASES = DSL.param("leases", UUID[].class);
 
@@ -64,11 +67,19 @@ final class ClaimQueries {
     /** This must stay identical to the condition of the index {@code email_outbox_urgent_claim}. */
     static final Condition IS_WAITING_AND_URGENT = hiddenFromPlanner(IS_WAITING.andNot(EMAIL_OUTBOX.BULK));
 
-    static final SqlTemplate LOCK_URGENT = lock(isReady().and(IS_WAITING_AND_URGENT));
-    static final SqlTemplate LOCK_BULK = lock(isReady().and(IS_WAITING).and(EMAIL_OUTBOX.BULK));
-    static final SqlTemplate LOCK_ABANDONED =
-            lock(IS_DUE.and(EMAIL_OUTBOX.LEASE.isNotNull()), EMAIL_OUTBOX.BULK, EMAIL_OUTBOX.SEQ);
-    static final SqlTemplate LOCK_PUBLISHED = lock(IS_PUBLISHED);
+    /** This must stay identical to the condition of the index {@code email_outbox_bulk_claim}. */
+    static final Condition IS_WAITING_AND_BULK = hiddenFromPlanner(IS_WAITING.and(EMAIL_OUTBOX.BULK));
+
+    /** Lets a lateral query read one origin's part of an index, for each row of {@link #eachOrigin}. */
+    static final Condition HAS_EACH_ORIGIN =
+            EMAIL_OUTBOX.ORIGIN.eq(DSL.field(DSL.name("each_origin", "id"), String.class));
+
+    static final SqlTemplate LOCK_URGENT = lockOfEachOrigin(IS_WAITING_AND_URGENT);
+    static final SqlTemplate LOCK_BULK = lockOfEachOrigin(IS_WAITING_AND_BULK);
+    static final SqlTemplate LOCK_ABANDONED = new SqlTemplate(lock(
+            IS_DUE.and(EMAIL_OUTBOX.LEASE.isNotNull()).and(EMAIL_OUTBOX.ORIGIN.eq(DSL.any(ORIGINS))),
+            EMAIL_OUTBOX.BULK));
+    static final SqlTemplate LOCK_PUBLISHED = new SqlTemplate(lock(IS_PUBLISHED, EMAIL_OUTBOX.NEXT_ATTEMPT_AT));
     static final SqlTemplate FIND_PUBLISHED =
             new SqlTemplate(SQL.select(EMAIL_OUTBOX.ID).from(EMAIL_OUTBOX).where(IS_PUBLISHED, HAS_KNOWN_VERSION));
 
@@ -80,6 +91,10 @@ final class ClaimQueries {
      */
     static Condition hiddenFromPlanner(Condition condition) {
         return DSL.condition(DSL.coalesce(DSL.field(condition), DSL.inline(false)));
+    }
+
+    static Table<?> eachOrigin(Field<String[]> origins) {
+        return DSL.unnest(origins).as("each_origin", "id");
     }
 
     private static Field<Integer> bytes(Field<Integer> ifUnknown) {
@@ -100,12 +115,19 @@ final class ClaimQueries {
                         .gt(AFTER_TIME, AFTER_SEQ));
     }
 
-    private static SqlTemplate lock(Condition condition) {
-        return lock(condition, EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ);
+    /** Returns the emails that have been due the longest. If several origins have a backlog, it locks more than it returns. */
+    private static SqlTemplate lockOfEachOrigin(Condition ofIndex) {
+        Select<?> ofOne = lock(DSL.and(ofIndex, HAS_EACH_ORIGIN, isReady()), EMAIL_OUTBOX.NEXT_ATTEMPT_AT);
+        return new SqlTemplate(
+                SQL.select(EMAIL_OUTBOX.asterisk())
+                        .from(eachOrigin(ORIGINS), DSL.lateral(ofOne.asTable(EMAIL_OUTBOX)))
+                        .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ)
+                        .limit(LIMIT),
+                ofOne.$select());
     }
 
-    private static SqlTemplate lock(Condition condition, Field<?> orderBy, Field<?> thenBy) {
-        return new SqlTemplate(SQL.select(MailRows.COLUMNS)
+    private static Select<?> lock(Condition condition, Field<?> orderBy) {
+        return SQL.select(MailRows.COLUMNS)
                 .select(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ, READ_AT, SUPPRESSED, BYTES, SMALL_PAYLOAD)
                 .from(EMAIL_OUTBOX)
                 .where(
@@ -114,10 +136,10 @@ final class ClaimQueries {
                         BYTES_AT_MOST.le(MAX_BYTES),
                         EMAIL_OUTBOX.ID.ne(DSL.all(SKIPPED_IDS)))
                 .andNotExists(DSL.selectOne().from(OUTBOX_CONTROL).where(OUTBOX_CONTROL.PAUSED_SINCE.isNotNull()))
-                .orderBy(orderBy, thenBy)
+                .orderBy(orderBy, EMAIL_OUTBOX.SEQ)
                 .limit(LIMIT)
                 .forUpdate()
                 .of(EMAIL_OUTBOX)
-                .skipLocked());
+                .skipLocked();
     }
 }

@@ -19,7 +19,6 @@ import dev.bookpost.domain.outbox.health.DeliveryFigures;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.Heartbeat;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
-import dev.bookpost.domain.outbox.restore.CleanStop;
 import dev.bookpost.persistence.outbox.sql.Heartbeats;
 import dev.bookpost.persistence.outbox.sql.StoreConventions;
 import java.util.List;
@@ -28,12 +27,10 @@ import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.Records;
 import org.jooq.SelectField;
 import org.jooq.impl.DSL;
 import org.jooq.types.DayToSecond;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Writes what each dispatcher reports about itself, and combines the reports for operators. */
 @NullMarked
@@ -52,6 +49,8 @@ final class DispatcherReports {
                     OUTBOX_DISPATCHER.SEEN_AT,
                     OUTBOX_DISPATCHER.WRITTEN_AT,
                     STATE,
+                    OUTBOX_DISPATCHER.ORIGIN,
+                    OUTBOX_DISPATCHER.IS_CONSUMER,
                     OUTBOX_DISPATCHER.TABLE_OID.ne(TABLE_OID)),
             new Heartbeats.Providers(OUTBOX_PROVIDER.DISPATCHER, OUTBOX_PROVIDER.SEEN_AT, OUTBOX_PROVIDER.STATE),
             new Heartbeats.Control(
@@ -59,12 +58,9 @@ final class DispatcherReports {
             Map.of(OUTBOX_DISPATCHER.WRITTEN_AT, currentInstant(), OUTBOX_DISPATCHER.TABLE_OID, TABLE_OID),
             delay -> currentInstant().add(DayToSecond.valueOf(delay)));
 
-    private static final Condition IS_SENDING = IS_RUNNING.and(STATE.ne(CleanStop.STATE.name()));
-
     private DispatcherReports() {}
 
-    static HeartbeatReply write(
-            DSLContext db, UUID dispatcher, DispatcherReport report, @Nullable ApplicationSchema schema) {
+    static HeartbeatReply write(DSLContext db, UUID dispatcher, DispatcherReport report) {
         Condition isUnchanged = STATE.eq(report.state().name());
         db.insertInto(OUTBOX_DISPATCHER)
                 .set(OUTBOX_DISPATCHER.ID, dispatcher)
@@ -77,8 +73,8 @@ final class DispatcherReports {
                 .set(
                         OUTBOX_DISPATCHER.TABLE_OID,
                         DSL.field("cast(to_regclass('outbox_dispatcher') as bigint)", Long.class))
-                .set(OUTBOX_DISPATCHER.DEFAULT_SCHEMA, schema == null ? null : schema.name())
-                .set(OUTBOX_DISPATCHER.CHOSE_SCHEMA, schema == null ? null : schema.choseOutboxSchema())
+                .set(OUTBOX_DISPATCHER.ORIGIN, report.claimant().origin().id())
+                .set(OUTBOX_DISPATCHER.IS_CONSUMER, report.claimant().isConsumer())
                 .onConflict(OUTBOX_DISPATCHER.ID)
                 .doUpdate()
                 .setNonKeyToExcluded()
@@ -87,28 +83,7 @@ final class DispatcherReports {
                         OUTBOX_DISPATCHER.RELAY_SINCE,
                         when(isUnchanged, OUTBOX_DISPATCHER.RELAY_SINCE).else_(currentInstant()))
                 .execute();
-        return HEARTBEATS.reply(db, dispatcher, otherSchema(schema));
-    }
-
-    /** Returns the query for {@link HeartbeatReply#otherSchema}. */
-    static Field<String> otherSchema(@Nullable ApplicationSchema own) {
-        return own == null || own.choseOutboxSchema()
-                ? Heartbeats.NO_OTHER_SCHEMA
-                : field(select(DSL.min(OUTBOX_DISPATCHER.DEFAULT_SCHEMA))
-                        .from(OUTBOX_DISPATCHER)
-                        .where(IS_SENDING, OUTBOX_DISPATCHER.DEFAULT_SCHEMA.ne(own.name())));
-    }
-
-    static List<String> conflictingSchemas(DSLContext db) {
-        Map<String, Boolean> choseByName = db.select(
-                        OUTBOX_DISPATCHER.DEFAULT_SCHEMA, DSL.boolAnd(OUTBOX_DISPATCHER.CHOSE_SCHEMA))
-                .from(OUTBOX_DISPATCHER)
-                .where(IS_SENDING, OUTBOX_DISPATCHER.DEFAULT_SCHEMA.isNotNull())
-                .groupBy(OUTBOX_DISPATCHER.DEFAULT_SCHEMA)
-                .collect(Records.intoMap());
-        return choseByName.size() > 1 && choseByName.containsValue(false)
-                ? choseByName.keySet().stream().sorted().toList()
-                : List.of();
+        return HEARTBEATS.reply(db, dispatcher);
     }
 
     static Field<Relay> worstState() {

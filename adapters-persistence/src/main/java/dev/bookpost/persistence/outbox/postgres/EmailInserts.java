@@ -9,6 +9,7 @@ import static dev.bookpost.persistence.outbox.postgres.JooqOutboxRepository.curr
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.outbox.contents.PayloadCipher;
 import dev.bookpost.domain.outbox.contents.VersionedContents;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.persistence.jdbc.Json;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import dev.bookpost.persistence.outbox.sql.AesPayloadCipher;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Inserts emails that are rendered from templates, inside an open transaction. */
 @NullMarked
-record EmailInserts(DSLContext db, PayloadCipher cipher) {
+record EmailInserts(DSLContext db, PayloadCipher cipher, Origin origin) {
 
     /** A column, and how to get its value from an email. */
     private record Column<T>(Field<T> field, Function<NewMail, @Nullable T> value) {
@@ -54,13 +55,13 @@ record EmailInserts(DSLContext db, PayloadCipher cipher) {
     private static final Column<Instant> REQUESTED_TIME = new Column<>(EMAIL_OUTBOX.DUE_AT, NewMail::dueAt);
     private static final Field<Instant> DUE_AT = DSL.greatest(parameter(EMAIL_OUTBOX.DUE_AT), currentInstant());
     private static final SqlTemplate INSERT = new SqlTemplate(SQL.insertInto(EMAIL_OUTBOX)
-            .set(parameters(columns(new AesPayloadCipher(null)).stream()
+            .set(parameters(columns(new AesPayloadCipher(null), Origin.UNMARKED).stream()
                     .map(Column::field)
                     .toArray(Field<?>[]::new)))
             .set(EMAIL_OUTBOX.DUE_AT, DUE_AT)
             .set(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, DUE_AT));
 
-    private static List<Column<?>> columns(PayloadCipher cipher) {
+    private static List<Column<?>> columns(PayloadCipher cipher, Origin origin) {
         return List.of(
                 new Column<>(EMAIL_OUTBOX.KIND, NewMail::kind),
                 new Column<>(
@@ -76,20 +77,21 @@ record EmailInserts(DSLContext db, PayloadCipher cipher) {
                         EMAIL_OUTBOX.PAYLOAD,
                         mail -> JSONB.valueOf(
                                 cipher.encrypt(Json.write(mail.contents()).data()))),
+                new Column<>(EMAIL_OUTBOX.ORIGIN, mail -> origin.id()),
                 new Column<>(EMAIL_OUTBOX.BULK, NewMail::bulk),
                 new Column<>(EMAIL_OUTBOX.EXPIRES_AT, NewMail::expiresAt));
     }
 
     void insert(NewMail mail) {
         SqlTemplate.Call call = INSERT.on(db);
-        columns(cipher).forEach(column -> column.bind(call, mail));
+        columns(cipher, origin).forEach(column -> column.bind(call, mail));
         REQUESTED_TIME.bind(call, mail);
         call.execute();
     }
 
     /** Takes one statement for any number of emails, and keeps their order. */
     void insertAll(List<NewMail> mails) {
-        List<Column<?>> copied = columns(cipher);
+        List<Column<?>> copied = columns(cipher, origin);
         List<Column<?>> given =
                 Stream.concat(copied.stream(), Stream.of(REQUESTED_TIME)).toList();
         Table<?> rows = DSL.table(

@@ -26,6 +26,8 @@ import dev.bookpost.domain.outbox.health.Overview;
 import dev.bookpost.domain.outbox.health.Overview.DeadGroup;
 import dev.bookpost.domain.outbox.health.Overview.Minute;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.OriginRepository;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.LossRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
@@ -59,7 +61,8 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jooq.types.DayToSecond;
 
-public record JooqOperatorRepository(DSLContext db) implements OperatorRepository {
+/** @param origin the mark for copies */
+public record JooqOperatorRepository(DSLContext db, Origin origin) implements OperatorRepository {
 
     private static final Condition IS_DEAD = EMAIL_OUTBOX.STATE.eq(nameOf(MailState.DEAD));
     private static final Condition WAITS = ClaimQueries.IS_WAITING;
@@ -69,6 +72,10 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
     /** Those too that wait after a rejection. The second condition has an index; only retry-for waits for longer. */
     private static final Condition HAS_BEEN_DUE = WAITS.and(EMAIL_OUTBOX.DUE_AT.le(currentInstant()))
             .and(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(currentInstant().add(HOUR)));
+
+    public JooqOperatorRepository(DSLContext db) {
+        this(db, Origin.UNMARKED);
+    }
 
     @Override
     public Page<TrackedMail> search(EmailQuery query,  Page.Request page) {
@@ -272,10 +279,9 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
         boolean before = isPaused();
         LoggedAction kind = paused ? LoggedAction.PAUSED : before ? LoggedAction.RESUMED : LoggedAction.RETRIED;
         log(operator, kind);
-        db.insertInto(OUTBOX_CONTROL).defaultValues().onConflictDoNothing().execute(); // a test cleaner may have removed it
+        requestRetry();
         db.update(OUTBOX_CONTROL)
                 .set(OUTBOX_CONTROL.PAUSED_SINCE, paused ? currentInstant() : val((Instant) null))
-                .set(OUTBOX_CONTROL.RETRY_AT, currentInstant())
                 .execute();
     }
 
@@ -386,8 +392,14 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
     }
 
     @Override
-    public List<String> conflictingSchemas() {
-        return DispatcherReports.conflictingSchemas(db);
+    public void requestRetry() {
+        db.insertInto(OUTBOX_CONTROL).defaultValues().onConflictDoNothing().execute(); // a test cleaner may have removed it
+        db.update(OUTBOX_CONTROL).set(OUTBOX_CONTROL.RETRY_AT, currentInstant()).execute();
+    }
+
+    @Override
+    public OriginRepository origins() {
+        return new JooqOrigins(db);
     }
 
     @Override
@@ -407,7 +419,7 @@ public record JooqOperatorRepository(DSLContext db) implements OperatorRepositor
 
     @Override
     public ResendRepository resends() {
-        return new JooqResendRepository(db);
+        return new JooqResendRepository(db, origin);
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.bookpost.domain.outbox.bounces.DatedBounce;
 import dev.bookpost.domain.outbox.bounces.LastAttempt;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.outbox.contents.PayloadCipher;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.store.Outbox;
 import dev.bookpost.persistence.generated.tables.records.EmailRecord;
 import dev.bookpost.persistence.jdbc.Json;
@@ -35,22 +36,22 @@ import org.jooq.Record;
 import org.jooq.SelectJoinStep;
 
 /** @param newMail set when there is one */
-public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cipher) implements Outbox {
+public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cipher, Origin origin) implements Outbox {
 
     private static final PayloadCipher NO_KEY = new AesPayloadCipher(null);
     public JooqOutbox(DSLContext db, AtomicBoolean newMail) {
-        this(db, newMail, NO_KEY);
+        this(db, newMail, NO_KEY, Origin.UNMARKED);
     }
 
     @Override
     public void add(NewMail mail) {
-        new EmailInserts(db, cipher).insert(mail);
+        new EmailInserts(db, cipher, origin).insert(mail);
         newMail.set(true);
     }
 
     @Override
     public void addAll(List<NewMail> mails) {
-        new EmailInserts(db, cipher).insertAll(mails);
+        new EmailInserts(db, cipher, origin).insertAll(mails);
         newMail.set(true);
     }
 

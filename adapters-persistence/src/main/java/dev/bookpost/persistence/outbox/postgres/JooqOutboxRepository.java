@@ -8,6 +8,8 @@ import static org.jooq.impl.DSL.*;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.OriginRepository;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
@@ -37,14 +39,24 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jooq.types.DayToSecond;
 
-/** @param application null if heartbeats do not compare the default schema */
+/** @param claimable null for every origin */
 public record JooqOutboxRepository(
-        DSLContext db, ClaimCursor cursor, Set<String> skippedDomains, ApplicationSchema application)
+        DSLContext db, ClaimCursor cursor, Set<String> skippedDomains, Set<Origin> claimable)
         implements OutboxRepository {
 
     @Override
     public OutboxRepository skippingDomains(Set<String> domains) {
-        return new JooqOutboxRepository(db, cursor, domains, application);
+        return new JooqOutboxRepository(db, cursor, domains, claimable);
+    }
+
+    @Override
+    public OutboxRepository ofOrigins(Set<Origin> origins) {
+        return new JooqOutboxRepository(db, cursor, skippedDomains, origins);
+    }
+
+    @Override
+    public OriginRepository origins() {
+        return new JooqOrigins(db);
     }
 
     @Override
@@ -170,7 +182,7 @@ public record JooqOutboxRepository(
 
     @Override
     public HeartbeatReply report(UUID dispatcher, DispatcherReport report) {
-        return DispatcherReports.write(db, dispatcher, report, application);
+        return DispatcherReports.write(db, dispatcher, report);
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.bookpost.domain.outbox.contents.EncodedEmail;
 import dev.bookpost.domain.outbox.contents.SiblingEmails;
 import dev.bookpost.domain.outbox.health.AlertRepository;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.domain.outbox.store.OutboxStore;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -78,18 +80,18 @@ public final class JooqOutboxStore implements OutboxStore {
     private final Settings qualifiedNames;
     private final MessageInserts inserts;
     private final IdleCheck idleCheck;
-    private final @Nullable ApplicationSchema application;
+    private final Supplier<Origin> origin;
     private final ClaimCursor cursor = new ClaimCursor();
     private final DatabaseEncoding encoding = new DatabaseEncoding();
 
     /** Uses the tables in the given schema, or on the search path if it is null. */
     public JooqOutboxStore(DataSource dataSource, @Nullable String schema) {
-        this(dataSource, schema, null);
+        this(dataSource, schema, () -> Origin.UNMARKED);
     }
 
-    /** Also takes the application's default schema, which heartbeats compare with those of other processes. */
-    public JooqOutboxStore(DataSource dataSource, @Nullable String schema, @Nullable ApplicationSchema application) {
-        this.application = application;
+    /** Also takes what gives the mark for each new email and copy. */
+    public JooqOutboxStore(DataSource dataSource, @Nullable String schema, Supplier<Origin> origin) {
+        this.origin = origin;
         transactions = JdbcTransactions.withCustomPlans(dataSource, schema);
         dispatcherTransactions = JdbcTransactions.forDispatcher(dataSource, schema);
         // On the caller's connection, names are qualified, because even SET LOCAL would affect the caller's own SQL.
@@ -98,19 +100,18 @@ public final class JooqOutboxStore implements OutboxStore {
             qualifiedNames.setRenderMapping(new RenderMapping()
                     .withSchemata(new MappedSchema().withInput("").withOutput(schema)));
         }
-        inserts = new MessageInserts(schema);
+        inserts = new MessageInserts(schema, origin);
         idleCheck = new IdleCheck(dataSource, qualifiedNames);
     }
 
     @Override
     public <R> R call(Function<OutboxRepository, R> work) {
-        return dispatcherTransactions.call(
-                db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of(), application)));
+        return dispatcherTransactions.call(db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of(), null)));
     }
 
     @Override
     public <R> R manage(Function<OperatorRepository, R> work) {
-        return transactions.call(db -> work.apply(new JooqOperatorRepository(db)));
+        return transactions.call(db -> work.apply(new JooqOperatorRepository(db, origin.get())));
     }
 
     @Override
@@ -120,8 +121,8 @@ public final class JooqOutboxStore implements OutboxStore {
 
     @Override
     public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
-        return idleCheck.renewHeartbeat(db -> DispatcherReports.HEARTBEATS.renew(
-                db, dispatcher, retryAt, extraLifetime, DispatcherReports.otherSchema(application)));
+        return idleCheck.renewHeartbeat(
+                db -> DispatcherReports.HEARTBEATS.renew(db, dispatcher, retryAt, extraLifetime));
     }
 
     @Override

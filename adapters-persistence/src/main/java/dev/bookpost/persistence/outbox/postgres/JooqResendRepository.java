@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.resend.StoredContents;
 import dev.bookpost.persistence.outbox.sql.CopyPayload;
@@ -124,8 +125,16 @@ final class JooqResendRepository extends SqlResendRepository {
             EMAIL_SUPPRESSION.RECIPIENT,
             NOW);
 
+    private final Origin origin;
+
     JooqResendRepository(DSLContext db) {
+        this(db, Origin.UNMARKED);
+    }
+
+    /** Takes the mark for copies. */
+    JooqResendRepository(DSLContext db, Origin origin) {
         super(db, TABLES);
+        this.origin = origin;
     }
 
     private static Field<String> asString(Field<JSONB> json, String alias) {
@@ -193,6 +202,7 @@ final class JooqResendRepository extends SqlResendRepository {
                         EMAIL_OUTBOX.PAYLOAD,
                         DSL.val(CopyPayload.of(copy).merged()).cast(SQLDataType.JSONB))
                 .set(EMAIL_OUTBOX.SUBJECT, copy.keptSubject())
+                .set(EMAIL_OUTBOX.ORIGIN, origin.id())
                 .set(EMAIL_OUTBOX.BULK, copy.contents().bulk())
                 .set(EMAIL_OUTBOX.EXPIRES_AT, copy.contents().expiresAt())
                 .execute();

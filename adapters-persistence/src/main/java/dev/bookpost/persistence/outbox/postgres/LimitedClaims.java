@@ -3,6 +3,8 @@ package dev.bookpost.persistence.outbox.postgres;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.OriginRepository;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
@@ -16,9 +18,11 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jooq.JSONB;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,14 +33,21 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
     @Override
     public List<Mail> lockDue(int limit) {
         repository.cursor().unpark(repository.db());
-        List<Mail> mails = lockNext(ClaimQueries.LOCK_URGENT, limit);
+        String[] origins = claimable(origins()::withEmails);
+        List<Mail> mails = lockNext(ClaimQueries.LOCK_URGENT, origins, limit);
         if (mails.size() < limit) {
-            mails.addAll(lockNext(ClaimQueries.LOCK_BULK, limit - mails.size()));
+            mails.addAll(lockNext(ClaimQueries.LOCK_BULK, origins, limit - mails.size()));
         }
         return mails;
     }
 
-    private List<Mail> lockNext(SqlTemplate query, int limit) {
+    private String[] claimable(Supplier<Set<Origin>> all) {
+        return Objects.requireNonNullElseGet(repository.claimable(), all).stream()
+                .map(Origin::id)
+                .toArray(String[]::new);
+    }
+
+    private List<Mail> lockNext(SqlTemplate query, String[] origins, int limit) {
         return load(repository
                 .cursor()
                 .next(
@@ -46,6 +57,7 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
                                 .bind(
                                         ClaimQueries.SKIPPED_DOMAINS,
                                         repository.skippedDomains().toArray(String[]::new))
+                                .bind(ClaimQueries.ORIGINS, origins)
                                 .bind(ClaimQueries.AFTER_TIME, after.time())
                                 .bind(ClaimQueries.AFTER_SEQ, after.seq())
                                 .fetch(LimitedClaims::read)));
@@ -53,7 +65,10 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
 
     @Override
     public Optional<Mail> lockAbandoned() {
-        return load(lock(ClaimQueries.LOCK_ABANDONED, 1).fetch(LimitedClaims::read)).stream()
+        return load(lock(ClaimQueries.LOCK_ABANDONED, 1)
+                        .bind(ClaimQueries.ORIGINS, claimable(origins()::withAbandonedEmails))
+                        .fetch(LimitedClaims::read))
+                .stream()
                 .findFirst();
     }
 
@@ -92,6 +107,16 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
     @Override
     public OutboxRepository skippingDomains(Set<String> domains) {
         return repository.skippingDomains(domains).within(limits);
+    }
+
+    @Override
+    public OutboxRepository ofOrigins(Set<Origin> origins) {
+        return repository.ofOrigins(origins).within(limits);
+    }
+
+    @Override
+    public OriginRepository origins() {
+        return repository.origins();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.contents.AddedEmail;
 import dev.bookpost.domain.outbox.contents.EncodedEmail;
 import dev.bookpost.domain.outbox.contents.NewMessage;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.persistence.jdbc.CallerSavepoint;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -17,6 +18,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
@@ -34,8 +36,8 @@ final class MessageInserts {
     private final TrackedInserts tracked;
 
     /** Names are qualified, because even SET LOCAL would affect the caller's own SQL. */
-    MessageInserts(@Nullable String schema) {
-        tracked = new TrackedInserts(schema);
+    MessageInserts(@Nullable String schema, Supplier<Origin> origin) {
+        tracked = new TrackedInserts(schema, origin);
         DSLContext sql = DSL.using(SQLDialect.POSTGRES);
         store = "select " + sql.render(DSL.quotedName(schema, "outbox_store"))
                 + "(?, ?::jsonb, ?, ?, ?, ?, ?, ?, ?, ?, ?::uuid)";

@@ -2,6 +2,7 @@ package dev.bookpost.persistence.outbox.postgres;
 
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +47,7 @@ final class ParkedGroups {
     private static final Field<Long> BLOCKED = DSL.count().coerce(Long.class).as("blocked");
     private static final SqlTemplate FIND_GROUPS = findGroups();
     private static final SqlTemplate UNPARK = unpark();
-    private static final SqlTemplate COUNT_BLOCKED = countBlocked(ClaimQueries.IS_WAITING);
+    private static final SqlTemplate COUNT_BLOCKED_BULK = countBlocked(ClaimQueries.IS_WAITING_AND_BULK);
     private static final SqlTemplate COUNT_BLOCKED_URGENT = countBlocked(ClaimQueries.IS_WAITING_AND_URGENT);
 
     private final LongSupplier clock;
@@ -61,39 +62,52 @@ final class ParkedGroups {
 
     /** Parks emails among those that a claim would read first, and returns how many. */
     static int park(DSLContext db) {
-        // Urgent emails are also read separately, because a backlog of bulk emails can hide them.
-        return (isBlocked(db, COUNT_BLOCKED_URGENT) ? park(db, ClaimQueries.IS_WAITING_AND_URGENT) : 0)
-                + (isBlocked(db, COUNT_BLOCKED) ? park(db, ClaimQueries.IS_WAITING) : 0);
+        String[] origins =
+                new JooqOrigins(db).withEmails().stream().map(Origin::id).toArray(String[]::new);
+        return (isBlocked(COUNT_BLOCKED_URGENT.on(db), origins)
+                        ? park(db, ClaimQueries.IS_WAITING_AND_URGENT, origins)
+                        : 0)
+                + (isBlocked(COUNT_BLOCKED_BULK.on(db), origins)
+                        ? park(db, ClaimQueries.IS_WAITING_AND_BULK, origins)
+                        : 0);
     }
 
     /** Blocked emails collect at the front of the queue, so a small sample shows whether a pass is worth its cost. */
-    private static boolean isBlocked(DSLContext db, SqlTemplate countBlocked) {
-        return countBlocked.on(db).fetch(row -> row.get(BLOCKED)).getFirst() >= UNPARKED_PER_GROUP;
+    private static boolean isBlocked(SqlTemplate.Call countBlocked, String[] origins) {
+        return countBlocked
+                        .bind(ClaimQueries.ORIGINS, origins)
+                        .fetch(row -> row.get(BLOCKED))
+                        .getFirst()
+                >= UNPARKED_PER_GROUP;
     }
 
     private static SqlTemplate countBlocked(Condition isWaiting) {
         return new SqlTemplate(SqlTemplate.SQL
                 .select(BLOCKED)
-                .from(front(isWaiting, EMAILS_PER_SAMPLE))
+                .from(front(isWaiting, ClaimQueries.ORIGINS, EMAILS_PER_SAMPLE))
                 .where(DSL.not(JooqOutboxRepository.isFirstOfItsGroup())));
     }
 
-    private static Table<?> front(Condition isWaiting, int emails) {
-        return DSL.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.GROUP_KEY, EMAIL_OUTBOX.SEQ)
+    /** Selects the first due emails of each origin. */
+    private static Table<?> front(Condition isWaiting, Field<String[]> origins, int emails) {
+        Table<?> ofOne = DSL.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.GROUP_KEY, EMAIL_OUTBOX.SEQ)
                 .from(EMAIL_OUTBOX)
-                .where(isWaiting, ClaimQueries.IS_DUE)
+                .where(isWaiting, ClaimQueries.HAS_EACH_ORIGIN, ClaimQueries.IS_DUE)
                 .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ)
                 .limit(DSL.inline(emails))
                 .asTable(EMAIL_OUTBOX);
+        return DSL.select(ofOne.fields())
+                .from(ClaimQueries.eachOrigin(origins), DSL.lateral(ofOne))
+                .asTable(EMAIL_OUTBOX);
     }
 
-    private static int park(DSLContext db, Condition isWaiting) {
+    private static int park(DSLContext db, Condition isWaiting, String[] origins) {
         Field<Integer> place = DSL.rowNumber()
                 .over(DSL.partitionBy(EMAIL_OUTBOX.GROUP_KEY.collate("C")).orderBy(EMAIL_OUTBOX.SEQ))
                 .as("place");
         UUID[] ids = db.select(EMAIL_OUTBOX.ID)
                 .from(DSL.select(EMAIL_OUTBOX.ID, place)
-                        .from(front(isWaiting, EMAILS_PER_PASS))
+                        .from(front(isWaiting, DSL.val(origins), EMAILS_PER_PASS))
                         .where(EMAIL_OUTBOX.GROUP_KEY.isNotNull())
                         .asTable(EMAIL_OUTBOX))
                 .where(place.gt(UNPARKED_PER_GROUP))

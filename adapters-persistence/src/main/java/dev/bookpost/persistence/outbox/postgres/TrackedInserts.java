@@ -5,6 +5,7 @@ import dev.bookpost.domain.outbox.contents.NewMessage;
 import dev.bookpost.domain.outbox.contents.References;
 import dev.bookpost.domain.outbox.contents.StoredCodes;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.persistence.jdbc.CallerSavepoint;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -13,6 +14,7 @@ import java.sql.Types;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jooq.SQLDialect;
@@ -26,18 +28,20 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class TrackedInserts {
+    private final Supplier<Origin> origin;
     private final List<String> readTables;
     private final String insert;
     private final String insertWithKey;
     private final String readCodes;
 
-    TrackedInserts(@Nullable String schema) {
+    TrackedInserts(@Nullable String schema, Supplier<Origin> origin) {
+        this.origin = origin;
         UnaryOperator<String> table = name -> DSL.using(SQLDialect.POSTGRES).render(DSL.quotedName(schema, name));
         insert = """
                 insert into %s (recipient, payload, kind, reference_text, group_key, due_at, next_attempt_at, expires_at,
-                                bulk, version, content_id, id, reference, tracking_id, locale)
+                                bulk, version, content_id, id, reference, tracking_id, origin, locale)
                 select ?::text, ?::jsonb, ?::text, ?::text, ?::text, greatest(?::timestamptz, now()), greatest(?::timestamptz, now()),
-                       ?::timestamptz, ?::boolean, ?::int, ?::uuid, ?::uuid, ?::uuid, ?::uuid, 'en'
+                       ?::timestamptz, ?::boolean, ?::int, ?::uuid, ?::uuid, ?::uuid, ?::uuid, ?::text, 'en'
                 """.formatted(table.apply("email_outbox"));
         // One statement, so that a failure cannot leave the key without its email. It waits for a concurrent holder of
         // the key.
@@ -81,7 +85,8 @@ final class TrackedInserts {
             statement.setObject(index++, contentId, Types.OTHER);
             statement.setObject(index++, id);
             statement.setObject(index++, reference == null ? id : References.toId(reference));
-            statement.setObject(index, secret);
+            statement.setObject(index++, secret);
+            statement.setString(index, origin.get().id());
             if (statement.executeUpdate() == 0) {
                 return Optional.empty();
             }

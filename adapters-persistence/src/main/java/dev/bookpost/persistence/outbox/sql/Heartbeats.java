@@ -22,7 +22,6 @@ import org.jooq.Records;
 import org.jooq.Table;
 import org.jooq.TableField;
 import org.jooq.impl.DSL;
-import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +45,8 @@ public record Heartbeats(
             Field<Instant> seenAt,
             Field<Instant> writtenAt,
             Field<String> state,
+            Field<String> origin,
+            Field<Boolean> isConsumer,
             Condition cameThroughDump) {
 
         Table<?> table() {
@@ -75,9 +76,6 @@ public record Heartbeats(
         }
     }
 
-    /** For a store or a process that does not compare default schemas. */
-    public static final Field<String> NO_OTHER_SCHEMA = DSL.inline(null, SQLDataType.VARCHAR);
-
     /** A quota from an event pauses its provider until the next midnight. */
     private static final Duration QUOTA_MATTERS_FOR = Duration.ofHours(25);
 
@@ -88,11 +86,7 @@ public record Heartbeats(
      * @see dev.bookpost.domain.outbox.store.OutboxTransactions#renewHeartbeat
      */
     public Optional<HeartbeatReply> renew(
-            DSLContext db,
-            UUID dispatcher,
-            @Nullable Instant knownRetryAt,
-            Duration extraLifetime,
-            Field<String> otherSchema) {
+            DSLContext db, UUID dispatcher, @Nullable Instant knownRetryAt, Duration extraLifetime) {
         db.update(providers.table())
                 .set(providers.seenAt(), timeAfter.apply(extraLifetime))
                 .where(providers.dispatcher().eq(dispatcher))
@@ -109,25 +103,23 @@ public record Heartbeats(
                 .from(providers.table())
                 .where(providers.state().eq(RelayState.QUOTA_EXCEEDED.name()))
                 .and(providers.seenAt().gt(timeAfter.apply(QUOTA_MATTERS_FOR.negated()))));
-        return reply(db, dispatcher, otherSchema, hasNoRecentQuota)
-                .filter(reply -> Objects.equals(reply.retryAt(), knownRetryAt));
+        return reply(db, dispatcher, hasNoRecentQuota).filter(reply -> Objects.equals(reply.retryAt(), knownRetryAt));
     }
 
     /** Reads the reply to a heartbeat that has just been written. */
-    public HeartbeatReply reply(DSLContext db, UUID dispatcher, Field<String> otherSchema) {
-        return reply(db, dispatcher, otherSchema, DSL.noCondition()).orElse(HeartbeatReply.of(null));
+    public HeartbeatReply reply(DSLContext db, UUID dispatcher) {
+        return reply(db, dispatcher, DSL.noCondition()).orElse(HeartbeatReply.of(null));
     }
 
-    private Optional<HeartbeatReply> reply(
-            DSLContext db, UUID dispatcher, Field<String> otherSchema, Condition onlyIf) {
+    private Optional<HeartbeatReply> reply(DSLContext db, UUID dispatcher, Condition onlyIf) {
         Field<Instant> writtenAt = DSL.field(DSL.select(dispatchers.writtenAt())
                 .from(dispatchers.table())
                 .where(dispatchers.id().eq(dispatcher)));
-        return db.select(control.retryAt(), control.restored(), control.restoredAt(), writtenAt, otherSchema)
+        return db.select(control.retryAt(), control.restored(), control.restoredAt(), writtenAt)
                 .from(control.table())
                 .where(onlyIf)
-                .fetchOptional(row -> new HeartbeatReply(
-                        row.value1(), row.value2(), row.value3(), row.value4(), row.value5(), false));
+                .fetchOptional(
+                        row -> new HeartbeatReply(row.value1(), row.value2(), row.value3(), row.value4(), false));
     }
 
     /** Returns the newest heartbeat, and those that had not run out when it was written. */

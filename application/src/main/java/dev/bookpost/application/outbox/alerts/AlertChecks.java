@@ -8,7 +8,6 @@ import dev.bookpost.domain.outbox.store.OutboxStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +41,6 @@ public final class AlertChecks implements AutoCloseable {
     private static final Duration TIME_AFTER_LAST_SEND = Duration.ofSeconds(10);
 
     private final OperatorAlerts alerts;
-    private final Optional<CaptureAlert> captures;
     private final Runnable endExpired;
     private final boolean hasChannel;
     private final Duration poll;
@@ -52,11 +50,10 @@ public final class AlertChecks implements AutoCloseable {
     private volatile Instant watchUntil = Instant.EPOCH;
     private volatile Instant checkedAt;
 
-    /** Takes whether this process sends all of its emails and captures none, and a task that ends expired emails. */
+    /** Takes a task that ends expired emails. */
     public AlertChecks(
             OutboxStore store,
             BooleanSupplier isStalled,
-            boolean sendsAll,
             AlertPoster poster,
             Runnable endExpired,
             Duration poll,
@@ -73,7 +70,6 @@ public final class AlertChecks implements AutoCloseable {
 
         // A stall is logged anyway.
         alerts = new OperatorAlerts(store, alertStates, hasChannel ? isStalled : () -> false, poster, clock);
-        captures = sendsAll ? Optional.of(new CaptureAlert(store.captures(), clock)) : Optional.empty();
     }
 
     /** Takes each email that a dispatcher has written. */
@@ -117,13 +113,7 @@ public final class AlertChecks implements AutoCloseable {
         if (!alerts.isDatabaseFailing()) { // or each check would wait for it twice
             endExpired.run();
         }
-        boolean hasDueEmails = alerts.check();
-        checkCaptures();
-        return hasDueEmails;
-    }
-
-    private void checkCaptures() {
-        captures.ifPresent(alert -> alerts.checkAlso(alert::check));
+        return alerts.check();
     }
 
     /** Reports, at most daily, that the bounce mailbox cannot be read. */
@@ -143,7 +133,6 @@ public final class AlertChecks implements AutoCloseable {
         boolean hasFinished = runAtExit(TIME_AT_EXIT, () -> {
             endExpired.run();
             alerts.checkAtExit();
-            checkCaptures();
         });
         mayLeaveEmails = hasFinished ? !alerts.hasNothingLeft() : !wasDatabaseFailing;
     }

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.health.Impact;
 import dev.bookpost.domain.outbox.health.Losses;
 import dev.bookpost.domain.outbox.health.OutboxActivity;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
+import dev.bookpost.domain.outbox.origins.QueueByOrigin;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,12 +129,22 @@ public final class OperatorAlerts {
         reportDueAt = Instant.MAX; // if the channel throws, the usual checks follow
         checkThisProcess();
         alertLog.refresh();
-        stops.check(activity, now, stableAfter);
+        stops.check(checkOrigins(activity), now, stableAfter);
         failover.check(store.providers(), activity.sent() > 0, now)
                 .forEach(alert -> alertLog.announce(alert.kind(), alert.active(), alert::message));
         checkProblems(activity, now, isExiting);
         calmUntil = endOfCalm(activity, now);
         return activity.stats().due() > 0 && !activity.stats().paused();
+    }
+
+    /** Reports emails that wait for another origin, and returns the activity without their delay, which is no stop of this sender. */
+    private OutboxActivity checkOrigins(OutboxActivity activity) {
+        if (activity.stats().paused() || activity.oldestWaitingSeconds() < StopAlerts.SENT_RECENTLY.toSeconds()) {
+            return activity;
+        }
+        QueueByOrigin queue = store.queueByOrigin();
+        OriginAlert.check(queue, alertLog);
+        return queue.explainsWaitOf(StopAlerts.SENT_RECENTLY) ? activity.withoutDelay() : activity;
     }
 
     /** Returns null if the database is unavailable. Processes cannot agree on anything then, so each of them reports it. */

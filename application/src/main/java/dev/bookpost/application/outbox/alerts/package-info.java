@@ -71,10 +71,10 @@
  *     <td>Daily</td>
  *   </tr>
  *   <tr>
- *     <td>{@code CaptureAlert}</td>
- *     <td>Another process captures emails that this one would send</td>
- *     <td>{@code captured, captured:up-to}</td>
- *     <td>Hourly</td>
+ *     <td>{@code OriginAlert}</td>
+ *     <td>Due emails have had nobody to claim them for five minutes</td>
+ *     <td>{@code origin:} and the origin's id</td>
+ *     <td>Daily for each origin</td>
  *   </tr>
  *   <tr>
  *     <td>{@code RestoreAlert}</td>

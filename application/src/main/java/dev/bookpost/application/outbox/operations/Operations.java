@@ -45,6 +45,10 @@ public record Operations(OperatorTransactions transactions, Operator operator, C
         return new QueueControl(this);
     }
 
+    public HandOvers handOvers() {
+        return new HandOvers(this);
+    }
+
     public ActionLog log() {
         return new ActionLog(transactions, operator);
     }

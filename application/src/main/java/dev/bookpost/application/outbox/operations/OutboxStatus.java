@@ -71,9 +71,4 @@ public record OutboxStatus(OperatorTransactions transactions) {
         return transactions.manage(
                 repository -> repository.captures().countSince(repository.now().minus(Duration.ofDays(1))));
     }
-
-    /** Returns the default schemas of applications that probably share this outbox by accident. */
-    public List<String> conflictingSchemas() {
-        return transactions.manage(repository -> repository.conflictingSchemas());
-    }
 }

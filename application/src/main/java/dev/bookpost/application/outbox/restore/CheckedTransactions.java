@@ -7,15 +7,11 @@ import dev.bookpost.domain.outbox.store.OutboxTransactions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets no dispatcher claim, settle or write a heartbeat while a restore may be unrecorded. After any error the check is repeated,
@@ -23,11 +19,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class CheckedTransactions implements OutboxTransactions {
 
-    private static final Logger log = LoggerFactory.getLogger(CheckedTransactions.class);
-
     private final OutboxTransactions store;
     private final RestoreCheck restores;
-    private final Set<String> loggedSchemas = ConcurrentHashMap.newKeySet();
 
     public CheckedTransactions(OutboxTransactions store, RestoreCheck restores) {
         this.store = store;
@@ -58,19 +51,7 @@ public final class CheckedTransactions implements OutboxTransactions {
             reply = checked(heartbeat); // recording the restore deletes the first one
         }
         reply.ifPresent(each -> restores.onHeartbeat(dispatcher, each));
-        reply.map(HeartbeatReply::otherSchema)
-                .filter(loggedSchemas::add)
-                .ifPresent(CheckedTransactions::logSharedQueue);
         return reply;
-    }
-
-    /** A refusal could stop production, so this is only logged. */
-    private static void logSharedQueue(String otherSchema) {
-        log.error(
-                "Another application seems to share this outbox: a running process has the default schema \"{}\", and this one does"
-                        + " not. Each can send or capture the other's emails. Give each application its own outbox with the option"
-                        + " schema (bookpost.outbox.schema in Spring Boot), or set it to bookpost in both if they are meant to share one",
-                otherSchema);
     }
 
     private <R> R checked(Supplier<R> work) {

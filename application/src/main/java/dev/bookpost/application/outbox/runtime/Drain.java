@@ -19,6 +19,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,11 +48,14 @@ final class Drain {
             RelayState.UNREACHABLE, RelayState.REJECTING, RelayState.SENDER_REFUSED, RelayState.KAFKA_UNAVAILABLE);
 
     private final OutboxStore store;
+    private final BooleanSupplier waitsOnlyForOthers;
     private final InstantSource clock;
     private volatile long unavailableUntil = System.nanoTime();
     private final AtomicBoolean isCountPostponed = new AtomicBoolean();
 
-    Drain(OutboxStore store, InstantSource clock) {
+    /** Takes whether the emails that are left are all of origins that this process does not send for. */
+    Drain(OutboxStore store, BooleanSupplier waitsOnlyForOthers, InstantSource clock) {
+        this.waitsOnlyForOthers = waitsOnlyForOthers;
         this.store = store;
         this.clock = clock;
     }
@@ -125,7 +129,8 @@ final class Drain {
         boolean isBrief = isBriefFailure(now.relay());
         return (now.due() + now.sending() + now.published() > 0 || (now.pending() > 0 && (isBrief || hasJustFailed())))
                 && !now.paused()
-                && (state.isUp() || state == RelayState.UNKNOWN || isBrief || isPartialFailure(now));
+                && (state.isUp() || state == RelayState.UNKNOWN || isBrief || isPartialFailure(now))
+                && (now.published() > 0 || !waitsOnlyForOthers.getAsBoolean());
     }
 
     /** Emails that a failure has put back for a second are not due meanwhile. */

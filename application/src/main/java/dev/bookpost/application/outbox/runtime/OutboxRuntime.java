@@ -16,6 +16,7 @@ import dev.bookpost.application.outbox.dispatch.Dispatcher;
 import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.application.outbox.dispatch.Providers;
 import dev.bookpost.application.outbox.dispatch.SendDueUseCase;
+import dev.bookpost.application.outbox.origins.OriginClaims;
 import dev.bookpost.application.outbox.resend.ContentKeeper;
 import dev.bookpost.application.outbox.restore.CheckedTransactions;
 import dev.bookpost.application.outbox.restore.RestoreCheck;
@@ -24,6 +25,7 @@ import dev.bookpost.application.outbox.writefailures.WriteWatch;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.health.BusyRecipient;
+import dev.bookpost.domain.outbox.origins.SenderSetup;
 import dev.bookpost.domain.outbox.providers.EventParser;
 import dev.bookpost.domain.outbox.providers.Provider;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
@@ -31,9 +33,11 @@ import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.domain.outbox.store.OutboxTransactions;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -61,6 +65,9 @@ public final class OutboxRuntime implements AutoCloseable {
     /** No commit wakes a consumer. */
     private static final Duration CONSUMER_POLL = Duration.ofMillis(100);
 
+    /** How long a start waits for its first heartbeat. Until that is written, another process may take this one's emails. */
+    private static final Duration TIME_TO_REPORT = Duration.ofSeconds(2);
+
     private final OutboxOptions options;
     private final OutboxStore store;
     private final InstantSource clock;
@@ -80,6 +87,7 @@ public final class OutboxRuntime implements AutoCloseable {
     private final Drain drain;
     private final Running running = new Running();
     private final ConnectionLimit consoleConnections = new ConnectionLimit();
+    private volatile List<OriginClaims> claims = List.of();
     private volatile boolean hasMailbox;
     private volatile Set<String> webhooks = Set.of();
     private volatile boolean appliesRetention = true;
@@ -103,7 +111,7 @@ public final class OutboxRuntime implements AutoCloseable {
 
         work = new WorkTracker(store, poll());
         health = new RuntimeHealth(store, work, clock);
-        drain = new Drain(store, clock);
+        drain = new Drain(store, this::waitsOnlyForOthers, clock);
         KeepPolicy keeping = KeepPolicy.of(options.keepContents(), options.retention(), serviceKinds);
         retention = new Retention(store, restores, keeping, options.retention());
         OutboxTransactions checked = new CheckedTransactions(store, restores);
@@ -154,10 +162,15 @@ public final class OutboxRuntime implements AutoCloseable {
 
     private void startDispatchers(OutboxAdapters adapters, DispatchObserver observer, AlertChecks alerts) {
         running.add((AutoCloseable) alerts::afterLastSend); // parts are closed in reverse order
-        List<Dispatcher> dispatchers = adapters.providers().keySet().stream()
-                .sorted()
-                .map(role -> running.add(newDispatcher(role, adapters, observer)))
-                .toList();
+        List<OriginClaims> ofEachRole = new ArrayList<>();
+        List<Dispatcher> dispatchers = new ArrayList<>();
+        new TreeMap<>(adapters.providers()).forEach((role, providers) -> {
+            OriginClaims own = new OriginClaims(
+                    transactions, providers.claims(), adapters.setup(), role == DispatcherRole.CONSUMER, clock);
+            ofEachRole.add(own);
+            dispatchers.add(running.add(newDispatcher(role, own, adapters, observer)));
+        });
+        claims = ofEachRole;
         health.watch(dispatchers);
         work.start(
                 dispatchers.stream()
@@ -165,17 +178,19 @@ public final class OutboxRuntime implements AutoCloseable {
                         .toList(),
                 alerts);
         dispatchers.forEach(Dispatcher::start);
+        ofEachRole.getFirst().awaitFirstHeartbeat(TIME_TO_REPORT);
     }
 
-    private Dispatcher newDispatcher(DispatcherRole role, OutboxAdapters adapters, DispatchObserver observer) {
+    private Dispatcher newDispatcher(
+            DispatcherRole role, OriginClaims own, OutboxAdapters adapters, DispatchObserver observer) {
         boolean isConsumer = role == DispatcherRole.CONSUMER;
         return new Dispatcher(
-                transactions,
+                own,
                 options.rules(),
                 options.retryFor(),
                 settings(role, adapters.providers().keySet()),
                 isConsumer ? new WrittenEmails(this::onWrittenOutsidePolls, observer) : observer,
-                requireNonNull(adapters.providers().get(role)),
+                requireNonNull(adapters.providers().get(role)).claimingFrom(own),
                 isConsumer ? () -> false : this::checkIdle, // a consumer's work is in Kafka
                 clock);
     }
@@ -184,7 +199,7 @@ public final class OutboxRuntime implements AutoCloseable {
         // A process that only runs the console would take the events from the application that sends.
         Runnable endExpired =
                 adapters.providers().isEmpty() ? () -> {} : new ExpiredEmails(transactions, observer)::end;
-        return new AlertChecks(store, health::isStalled, adapters.sendsAll(), poster, endExpired, poll(), clock);
+        return new AlertChecks(store, health::isStalled, poster, endExpired, poll(), clock);
     }
 
     private Duration poll() {
@@ -225,15 +240,18 @@ public final class OutboxRuntime implements AutoCloseable {
     }
 
     /** Sends what is due on the calling thread, and returns how many emails were sent. It is meant for tests. */
-    public int sendDue(Providers providers, DispatchObserver metrics, Function<Mail, Optional<String>> traceIds) {
+    public int sendDue(
+            Providers providers,
+            Supplier<SenderSetup> setup,
+            DispatchObserver metrics,
+            Function<Mail, Optional<String>> traceIds) {
         restores.checkAgainNextTime(); // it writes no heartbeat, which would read the operator's statement
 
+        OriginClaims own = new OriginClaims(transactions, providers.claims(), setup, false, clock);
+        own.lookForOthers();
         return new SendDueUseCase(
-                        transactions,
-                        options.rules(),
-                        options.dispatching(),
-                        new GivenUpLog(store, traceIds).before(metrics))
-                .run(providers, options.retryFor());
+                        own, options.rules(), options.dispatching(), new GivenUpLog(store, traceIds).before(metrics))
+                .run(providers.claimingFrom(own), options.retryFor());
     }
 
     /**
@@ -277,6 +295,10 @@ public final class OutboxRuntime implements AutoCloseable {
                     health.isRunning(),
                     () -> Optional.ofNullable(floodAlert).ifPresent(FloodAlert::check));
         }
+    }
+
+    private boolean waitsOnlyForOthers() {
+        return !work.hasWork() && claims.stream().anyMatch(OriginClaims::waitsOnlyForOthers);
     }
 
     /** Asking the database can take a second. An email may be enqueued meanwhile, so it looks for work again afterwards. */

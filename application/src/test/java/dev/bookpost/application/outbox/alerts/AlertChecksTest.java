@@ -61,7 +61,6 @@ class AlertChecksTest {
         checks = new AlertChecks(
                 store,
                 () -> isStalled,
-                false,
                 new AlertPoster(this::post, () -> now),
                 () -> endExpired.run(),
                 poll,

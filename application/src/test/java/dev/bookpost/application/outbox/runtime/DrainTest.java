@@ -36,7 +36,8 @@ class DrainTest {
                         FakeProblems.read(arguments[0], Instant.ofEpochSecond(second.get()), List.of());
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
-        new Drain(store, () -> Instant.ofEpochSecond(second.get())).await(Duration.ofMinutes(1), true, () -> {});
+        new Drain(store, () -> false, () -> Instant.ofEpochSecond(second.get()))
+                .await(Duration.ofMinutes(1), true, () -> {});
         return second.get();
     }
 

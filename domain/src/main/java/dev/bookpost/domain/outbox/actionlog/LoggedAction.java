@@ -21,6 +21,8 @@ public enum LoggedAction {
     TESTED,
     ALERT_TESTED,
     CLEARED,
+    /** Emails were given to a sender of another origin. */
+    HANDED_OVER,
     ERASED;
 
     /**
@@ -31,7 +33,8 @@ public enum LoggedAction {
         return switch (this) {
             case REQUEUED, DISCARDED, PAUSED, RESUMED, RETRIED -> this;
             case COPIED, COPIED_ELSEWHERE -> REQUEUED;
-            case SIDE_COPY, DISMISSED, LIFTED, BULK_LIFTED, TESTED, ALERT_TESTED, CLEARED, ERASED -> RETRIED;
+            case SIDE_COPY, DISMISSED, LIFTED, BULK_LIFTED, TESTED, ALERT_TESTED, CLEARED, HANDED_OVER, ERASED ->
+                RETRIED;
         };
     }
 }

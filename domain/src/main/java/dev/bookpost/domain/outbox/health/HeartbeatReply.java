@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param isMarkedRestored whether an operator has run the runbook's statement
  * @param restoredAt when the latest restore was recorded
  * @param writtenAt the time that was stored with this heartbeat
- * @param otherSchema the default schema of another running process, if it differs from this one's, which has not set {@code schema}
  * @param hasHung whether the heartbeat succeeded, but took at least as long as a statement's timeout
  */
 @NullMarked
@@ -20,15 +19,14 @@ public record HeartbeatReply(
         boolean isMarkedRestored,
         @Nullable Instant restoredAt,
         @Nullable Instant writtenAt,
-        @Nullable String otherSchema,
         boolean hasHung) {
 
     /** Returns a reply that has no other news. */
     public static HeartbeatReply of(@Nullable Instant retryAt) {
-        return new HeartbeatReply(retryAt, false, null, null, null, false);
+        return new HeartbeatReply(retryAt, false, null, null, false);
     }
 
     public HeartbeatReply markedAsHung() {
-        return new HeartbeatReply(retryAt, isMarkedRestored, restoredAt, writtenAt, otherSchema, true);
+        return new HeartbeatReply(retryAt, isMarkedRestored, restoredAt, writtenAt, true);
     }
 }

@@ -9,9 +9,11 @@ public enum MailFlow {
     RELAY_SLOW,
     /** Mails are due for long, and nobody takes them. */
     DATABASE_BEHIND,
+    /** Emails are due for long, and all of those wait for an origin that is not running. */
+    OTHER_ORIGIN,
     THROTTLED, QUOTA_EXCEEDED, KAFKA_UNAVAILABLE, KEY_MISSING;
 
-    private static final int LONG_SECONDS = 60;
+    public static final int LONG_SECONDS = 60;
 
     public static MailFlow of(Overview now) {
         return now.stats().paused() ? PAUSED : switch (now.stats().relay().state()) {

@@ -17,4 +17,19 @@ public record OutboxActivity(Stats stats, int waiting, int oldestWaitingSeconds,
     public static OutboxActivity of(Overview overview) {
         return new OutboxActivity(overview.stats(), overview.waiting(), overview.oldestSeconds(), overview.sent());
     }
+
+    /** Returns this activity as if no due email had been kept waiting. */
+    public OutboxActivity withoutDelay() {
+        Stats punctual = new Stats(
+                stats.pending(),
+                stats.due(),
+                stats.sending(),
+                stats.published(),
+                stats.dead(),
+                0,
+                stats.paused(),
+                stats.relay(),
+                stats.pausedSince());
+        return new OutboxActivity(punctual, waiting, oldestWaitingSeconds, sent);
+    }
 }

@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.capture.CaptureRepository;
 import dev.bookpost.domain.outbox.health.BusyRecipient;
 import dev.bookpost.domain.outbox.health.Overview;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
+import dev.bookpost.domain.outbox.origins.OriginRepository;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.LossRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
@@ -115,13 +116,12 @@ public interface OperatorRepository {
 
     boolean isPaused();
 
-    /**
-     * Returns the default schemas of the running processes, if they differ and one of them has not set {@code schema}. Two
-     * applications then probably share this outbox by accident.
-     */
-    List<String> conflictingSchemas();
+    /** Makes every dispatcher end its waits for a provider, and wake the emails that a failure has put back. A pause stays. */
+    void requestRetry();
 
     // These repositories use this transaction.
+
+    OriginRepository origins();
 
     ProblemRepository problems();
 

@@ -3,6 +3,8 @@ package dev.bookpost.domain.outbox.store;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.OriginRepository;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
 import java.time.Duration;
@@ -93,4 +95,10 @@ public interface OutboxRepository {
 
     /** Returns the writes of provisional emails in this transaction. */
     ProvisionalRepository provisional();
+
+    /** Returns a view whose {@link #lockDue} and {@link #lockAbandoned} take only emails of these origins. Otherwise they take any. */
+    OutboxRepository ofOrigins(Set<Origin> origins);
+
+    /** Returns the origins in this transaction. */
+    OriginRepository origins();
 }

@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.health.AlertRepository;
 import dev.bookpost.domain.outbox.health.OutboxActivity;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
 import dev.bookpost.domain.outbox.health.ProviderStatuses;
+import dev.bookpost.domain.outbox.origins.QueueByOrigin;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -118,6 +119,11 @@ public interface OutboxStore extends OutboxTransactions, OperatorTransactions {
     /** Returns the emails that a failure is delaying. */
     default DelayedEmails delayed() {
         return manage(OperatorRepository::delayed);
+    }
+
+    /** Returns which emails wait for another origin. */
+    default QueueByOrigin queueByOrigin() {
+        return manage(repository -> new QueueByOrigin(repository.origins()));
     }
 
     /** Reads recent problems in one transaction. */

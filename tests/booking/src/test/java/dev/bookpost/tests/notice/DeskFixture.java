@@ -11,6 +11,8 @@ import dev.bookpost.application.studio.console.StudioResends;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.origins.SenderSetup;
+import dev.bookpost.domain.outbox.origins.WayOut;
 import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.smtp.outbox.payload.StoredTraces;
@@ -120,7 +122,8 @@ abstract class DeskFixture {
 
     List<Mail> deliver() {
         AcceptingGateway gateway = new AcceptingGateway();
-        runtime.sendDue(Providers.unnamed(gateway), new DispatchObserver() {}, StoredTraces::idOf);
+        SenderSetup setup = new SenderSetup("", "", new WayOut(WayOut.Kind.UNKNOWN, "test", "", "", false, false));
+        runtime.sendDue(Providers.unnamed(gateway), () -> setup, new DispatchObserver() {}, StoredTraces::idOf);
         return gateway.given();
     }
 

@@ -17,6 +17,8 @@ import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.origins.SenderSetup;
+import dev.bookpost.domain.outbox.origins.WayOut;
 import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.smtp.outbox.payload.StoredTraces;
@@ -105,7 +107,8 @@ class StudioResendTest {
 
     private List<Mail> deliver() {
         AcceptingGateway gateway = new AcceptingGateway();
-        runtime.sendDue(Providers.unnamed(gateway), new DispatchObserver() {}, StoredTraces::idOf);
+        SenderSetup setup = new SenderSetup("", "", new WayOut(WayOut.Kind.UNKNOWN, "test", "", "", false, false));
+        runtime.sendDue(Providers.unnamed(gateway), () -> setup, new DispatchObserver() {}, StoredTraces::idOf);
         return gateway.given();
     }
 

@@ -3,6 +3,8 @@ package dev.bookpost.tests.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.domain.outbox.origins.SenderSetup;
+import dev.bookpost.domain.outbox.origins.WayOut;
 import dev.bookpost.tests.jdbc.Sql;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +44,32 @@ class OutboxSchemaCommandsTest {
                 .contains("PENDING", database.value("select id from bookpost.email_outbox"));
 
         assertThat(run("outbox", "show", id).succeeded()).contains("DISCARDED");
+    }
+
+    @Test
+    void emails_are_handed_over_only_with_a_clear_choice_and_a_confirmation() {
+        run("migrate").succeeded();
+        assertThat(run("outbox", "hand-over").succeeded()).contains("No emails are waiting");
+        String sender = new SenderSetup("shop", "", new WayOut(WayOut.Kind.SERVER, "new.example", "", "", false, false))
+                .origin()
+                .id();
+        database.execute("""
+                select bookpost.outbox_enqueue('ann@mail.example', 'Hi', 'Hi', kind => k) from unnest(array['one', 'two']) k;
+                update bookpost.email_outbox set origin = kind""");
+
+        assertThat(run("outbox", "hand-over", "--yes").failed(1)).contains("several origins", "one", "two");
+        assertThat(run("outbox", "hand-over", "--from=one", "--yes").failed(1)).contains("No running process");
+        database.execute("insert into bookpost.outbox_dispatcher (id, seen_at, relay_state, origin)"
+                + " values (gen_random_uuid(), now() + '1 day', 'REACHABLE', '" + sender + "')");
+        assertThat(run("outbox", "hand-over", "--from=one", "--to=typo", "--yes")
+                        .failed(1))
+                .contains(sender);
+        assertThat(run("outbox", "hand-over", "--from=one", "--dry-run").succeeded())
+                .contains("1 emails would be");
+        run("outbox", "hand-over", "--from=one", "--yes").succeeded();
+
+        assertThat(database.column("select origin from bookpost.email_outbox order by kind"))
+                .containsExactly(sender, "two");
     }
 
     @Test

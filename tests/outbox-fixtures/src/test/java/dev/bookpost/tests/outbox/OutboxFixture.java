@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.outbox.contents.PayloadCipher;
 import dev.bookpost.domain.outbox.health.MailFlow;
 import dev.bookpost.domain.outbox.health.Overview;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.rules.MailRules;
 import dev.bookpost.domain.outbox.store.Outbox;
 import dev.bookpost.persistence.outbox.postgres.JooqOutbox;
@@ -161,7 +162,7 @@ public abstract class OutboxFixture {
     }
 
     void enqueue(NewMail email, PayloadCipher cipher) {
-        db.transaction(tx -> new JooqOutbox(tx.dsl(), new AtomicBoolean(), cipher).add(email));
+        db.transaction(tx -> new JooqOutbox(tx.dsl(), new AtomicBoolean(), cipher, Origin.UNMARKED).add(email));
     }
 
     /** Returns the side of the outbox that an application uses. Each statement commits by itself. */

@@ -3,6 +3,7 @@ package dev.bookpost.tests.store;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.schema.PrefixedMigrations;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.persistence.outbox.mysql.MysqlOutboxStore;
@@ -118,6 +119,18 @@ public final class StoreUnderTest implements AutoCloseable {
         Jdbc.query(pool, insert.formatted(numbers, group) + "from numbers where n <= " + count + " order by n");
     }
 
+    /** Marks every queued email with an origin. */
+    public void setOrigin(Origin origin) {
+        String table = isPostgres ? "bookpost.email_outbox" : "bookpost_email";
+        Jdbc.query(pool, "update " + table + " set origin = '" + origin.id() + "'");
+    }
+
+    public Origin originOf(UUID id) {
+        String table = isPostgres ? "bookpost.email_outbox" : "bookpost_email";
+        return new Origin(Jdbc.query(pool, "select origin from " + table + " where id = '" + id + "'")
+                .getFirst());
+    }
+
     /** Gives every queued email a distant expiry. */
     public void expireNextYear() {
         String update = isPostgres
@@ -188,6 +201,7 @@ public final class StoreUnderTest implements AutoCloseable {
                         ".email_copy",
                         ".outbox_dispatcher",
                         ".outbox_provider",
+                        ".outbox_origin",
                         ".outbox_act",
                         ".outbox_alert")
                 : List.of(
@@ -204,6 +218,7 @@ public final class StoreUnderTest implements AutoCloseable {
                         "_alert",
                         "_act",
                         "_delivery",
+                        "_origin",
                         "_provider");
         tables.forEach(table -> Jdbc.query(pool, "delete from bookpost" + table));
         StoreActions.setPaused(store, false);

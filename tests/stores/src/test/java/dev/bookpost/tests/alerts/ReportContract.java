@@ -13,8 +13,6 @@ import dev.bookpost.domain.outbox.health.DelayRule;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.store.WaitRepository.Wait;
 import dev.bookpost.outbox.JdbcMailOutbox;
-import dev.bookpost.outbox.MailOutboxBuilder;
-import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.operations.SubjectSearchContract;
 import dev.bookpost.tests.outbox.OutboxContract;
@@ -342,36 +340,5 @@ public abstract class ReportContract extends SubjectSearchContract {
         assertThat(console.page("/")).contains("1 email is dead").doesNotContain("has expired", "In the last 24 hours");
         outbox.discard(dead);
         assertThat(console.page("/")).contains("Sending normally");
-    }
-
-    @Test
-    void a_process_that_sends_reports_the_emails_that_another_has_captured() {
-        assertThat(alertsBesideCapturingProcess(builder().allowedRecipients(BOB)))
-                .as("its own captures are expected")
-                .isEmpty();
-        assertThat(alertsBesideCapturingProcess(builder()))
-                .singleElement()
-                .asString()
-                .endsWith("nobody received: 1.");
-        assertThat(alertsBesideCapturingProcess(builder()))
-                .as("within the hour")
-                .isEmpty();
-    }
-
-    private List<String> alertsBesideCapturingProcess(MailOutboxBuilder production) {
-        List<String> alerts = new CopyOnWriteArrayList<>();
-        try (JdbcMailOutbox running =
-                        production.alerts(alerts::add).pollInterval(HOUR).open();
-                JdbcMailOutbox development = TestOutboxes.builderFor(database.reopen())
-                        .url("capture://default")
-                        .from("dev@shop.example")
-                        .build()) {
-            Eventually.until(() -> {
-                commit(welcome(ANN));
-                return development.sendDue() == 1; // unless the other process was faster
-            });
-            running.drain(Duration.ofMinutes(1));
-        }
-        return alerts.stream().filter(text -> text.contains("capturing")).toList();
     }
 }

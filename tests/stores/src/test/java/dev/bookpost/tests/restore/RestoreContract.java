@@ -229,7 +229,7 @@ public abstract class RestoreContract extends RestoreFixture {
                         .writeHeartbeat(dispatcher, report, otherWork)
                         .writtenAt();
                 tables.passTime(hasLostHeartbeats ? outage.plusSeconds(10) : outage);
-                return new HeartbeatReply(null, false, null, writtenAt.minus(outage), null, false);
+                return new HeartbeatReply(null, false, null, writtenAt.minus(outage), false);
             }
         };
         CheckedTransactions sender = new CheckedTransactions(beforeOutage, RestoreCheck.of(database.store));

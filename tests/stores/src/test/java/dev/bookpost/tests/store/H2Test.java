@@ -10,6 +10,7 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.tests.blame.OutageContract;
 import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.origins.OriginContract;
 import dev.bookpost.tests.schema.MigrationContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
@@ -46,6 +47,14 @@ class H2Test {
 
     @Nested
     class Rest extends RestContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class Origins extends OriginContract {
         @Override
         protected String createDatabase() {
             return H2Database.inMemory();

@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.tests.outbox.OutboxContract;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A long group does not slow down other emails. */
+/** A long group, or another origin's backlog, does not slow down other emails. */
 abstract class LongGroupContract extends ParkingContract {
 
     private static final Instant NEXT_CENTURY = Instant.parse("2100-01-01T00:00:00Z");
@@ -33,6 +36,21 @@ abstract class LongGroupContract extends ParkingContract {
     @Tag("databases")
     void claims_read_no_more_beside_a_group_of_fifty_thousand(boolean behindScheduled) {
         assertReadsDoNotGrow(behindScheduled, 50_000);
+    }
+
+    @Test
+    void claims_read_no_more_beside_the_backlog_of_another_origin() {
+        assertThat(readsBesideOtherOrigin(20_000)).isLessThan(2 * readsBesideOtherOrigin(20));
+    }
+
+    private long readsBesideOtherOrigin(int emails) {
+        database.truncateEmails();
+        database.addGroup(GROUP, emails);
+        database.setOrigin(new Origin("other"));
+        IntStream.range(0, 30).forEach(number -> commit(welcome(ANN)));
+        database.vacuum();
+        OutboxStore store = database.reopen();
+        return IntStream.range(0, 5).mapToLong(claim -> sendFive(store)).min().orElseThrow();
     }
 
     private void assertReadsDoNotGrow(boolean behindScheduled, int size) {
@@ -61,7 +79,8 @@ abstract class LongGroupContract extends ParkingContract {
     private long sendFive(OutboxStore store) {
         return store.call(tx -> {
             long before = database.reads(tx);
-            List<Mail> claimed = tx.lockDue(5);
+            List<Mail> claimed =
+                    tx.ofOrigins(Set.of(Origin.UNMARKED, new Origin("own"))).lockDue(5);
             long reads = database.reads(tx) - before;
             assertThat(claimed).hasSize(5);
             tx.save(claimed.stream()

@@ -12,6 +12,7 @@ import dev.bookpost.tests.blame.OutageContract;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.jdbc.MysqlServer;
 import dev.bookpost.tests.kafka.KafkaContract;
+import dev.bookpost.tests.origins.OriginContract;
 import dev.bookpost.tests.schema.MigrationContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
@@ -44,6 +45,14 @@ abstract class MysqlContracts {
 
     @Nested
     class Rest extends RestContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Origins extends OriginContract {
         @Override
         protected String createDatabase() {
             return server().createDatabase();

@@ -15,6 +15,7 @@ import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Chromium;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.smtp.MockProvider;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -113,6 +114,36 @@ class LibraryConsoleBrowserTest {
             connection.commit();
         }
         outbox.sendDue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "ko"})
+    void an_operator_hands_over_the_emails_of_a_sender_that_has_stopped(String language)
+            throws SQLException, IOException {
+        Texts texts = new Texts(Locale.of(language));
+        JdbcMailOutbox blog = MailOutbox.builder(pool)
+                .sendsFor("blog")
+                .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
+                .from("news@blog.example")
+                .open();
+        blog.close();
+        try (Connection connection = pool.getConnection()) {
+            connection.setAutoCommit(false);
+            blog.enqueue(connection, OutgoingEmail.to(ANN).subject("News").text("Hello"));
+            connection.commit();
+        }
+        new Sql(pool.getJdbcUrl())
+                .execute(
+                        "update bookpost.email_outbox set due_at = now() - interval '5 min', next_attempt_at = now() - interval '5 min'");
+        outbox.start();
+
+        Chromium browser = new Chromium(390, true).openUrl(site + "/proxy/outbox?language=" + language);
+        browser.save("origin-" + language);
+        browser.press(texts.get("origin.handOver")).save("hand-over-" + language);
+        assertThat(browser.text()).contains(texts.get("origin.warning.trial"));
+        browser.press(texts.get("origin.confirm"));
+
+        Eventually.until(() -> provider.recipients().contains(ANN));
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox.dispatch;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.origins.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,7 @@ final class SimulatedEmail {
     Integer group;
     Duration lifetime;
     Mail stored;
+    Origin origin = Origin.UNMARKED;
     Duration endedAt;
 
     SimulatedEmail(int number, Duration enqueuedAt) {

@@ -3,10 +3,13 @@ package dev.bookpost.application.outbox.dispatch;
 import dev.bookpost.application.outbox.alerts.AlertChecks;
 import dev.bookpost.application.outbox.alerts.AlertPoster;
 import dev.bookpost.application.outbox.blame.FailurePolicy;
+import dev.bookpost.application.outbox.origins.OriginClaims;
 import dev.bookpost.application.outbox.runtime.AlertingProcess;
 import dev.bookpost.application.outbox.runtime.WorkTracker;
 import dev.bookpost.application.outbox.runtime.WrittenEmails;
 import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.origins.SenderSetup;
+import dev.bookpost.domain.outbox.store.ClaimSource;
 import java.time.Duration;
 import java.util.List;
 
@@ -27,6 +30,10 @@ final class SimulatedProcess {
 
     /** Starts it now. Without a gateway, it only checks for alerts. */
     SimulatedProcess(Simulation simulation, Duration poll, MailGateway gateway) {
+        this(simulation, poll, gateway, Setups.PRODUCTION);
+    }
+
+    SimulatedProcess(Simulation simulation, Duration poll, MailGateway gateway, SenderSetup setup) {
         this.simulation = simulation;
         SimulatedStore store = simulation.store;
         DispatcherSettings usual = DispatcherSettings.DEFAULT;
@@ -34,21 +41,21 @@ final class SimulatedProcess {
         checks = new AlertChecks(
                 store,
                 () -> false,
-                false,
                 new AlertPoster(
                         text -> simulation.alerts.add(new Simulation.Alert(simulation.now(), text)), store::now),
                 AlertingProcess.endExpired(store, work::onWritten),
                 poll,
                 store::now);
+        OriginClaims claims = new OriginClaims(store, ClaimSource.QUEUE, () -> setup, false, store::now);
         rounds = gateway == null
                 ? null
                 : new DispatchRounds(
-                        store,
+                        claims,
                         new FailurePolicy.Setup(simulation.rules, simulation.retryFor),
                         new DispatcherSettings(
                                 usual.senders(), usual.batch(), poll, usual.sendDeadline(), usual.margin()),
                         new WrittenEmails(work::onWritten, new DispatchObserver() {}),
-                        Providers.unnamed(gateway),
+                        Providers.unnamed(gateway).claimingFrom(claims),
                         new DispatchRounds.Environment(
                                 () -> simulation.now().toNanos(),
                                 store::now,
@@ -62,6 +69,11 @@ final class SimulatedProcess {
                 checks);
         work.onCommit();
         checkAlerts();
+    }
+
+    /** Ends it without a last heartbeat. */
+    void kill() {
+        hasExited = true;
     }
 
     void exit() {

@@ -16,6 +16,9 @@ import dev.bookpost.domain.outbox.health.Heartbeat;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.health.OutboxActivity;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.OriginRepository;
+import dev.bookpost.domain.outbox.origins.QueueByOrigin;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository.ExhaustedQuota;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
@@ -37,6 +40,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +65,8 @@ final class SimulatedStore extends UnsimulatedPorts {
     private final Map<UUID, Instant> seenAt = new LinkedHashMap<>();
     private final AlertRepository alerts = new MemoryAlerts(this::now);
     private final SimulatedWaits waits = new SimulatedWaits(this);
+    private final SimulatedOrigins origins = new SimulatedOrigins(this);
+    private Predicate<Origin> isClaimable = origin -> true;
     final SimulatedProblems problems = new SimulatedProblems(this, waits);
 
     Instant lastSent = Instant.EPOCH;
@@ -164,6 +170,7 @@ final class SimulatedStore extends UnsimulatedPorts {
         Row row = new Row(email, clock.get().plus(progress.delay()));
         rows.put(email.id, row);
         indexOf(email).add(row);
+        origins.count(email, 1);
     }
 
     private NavigableSet<Row> indexOf(SimulatedEmail email) {
@@ -194,6 +201,7 @@ final class SimulatedStore extends UnsimulatedPorts {
         Instant now = clock.get();
         return index.stream()
                 .takeWhile(row -> !row.nextAttemptAt().isAfter(now))
+                .filter(row -> isClaimable.test(row.email().origin))
                 .map(this::read)
                 .filter(mail -> mail.isLeased() || !skippedDomains.contains(mail.recipientDomain()))
                 .limit(limit);
@@ -210,7 +218,43 @@ final class SimulatedStore extends UnsimulatedPorts {
         }
         atEachStep.run();
         skippedDomains = Set.of();
-        return work.apply(this);
+        try {
+            return work.apply(this);
+        } finally {
+            isClaimable = origin -> true;
+        }
+    }
+
+    @Override
+    public OutboxRepository ofOrigins(Set<Origin> claimable) {
+        isClaimable = claimable::contains;
+        return this;
+    }
+
+    @Override
+    public OriginRepository origins() {
+        return origins;
+    }
+
+    @Override
+    public QueueByOrigin queueByOrigin() {
+        return call(outbox -> new QueueByOrigin(origins));
+    }
+
+    Stream<SimulatedEmail> abandoned() {
+        return leased.stream()
+                .takeWhile(row -> !row.nextAttemptAt().isAfter(now()))
+                .map(Row::email);
+    }
+
+    Optional<Instant> nextAttemptOf(Origin origin) {
+        return Stream.of(urgent, bulk, leased)
+                .filter(any -> origins.countQueued(origin, 1) > 0)
+                .flatMap(index -> index.stream()
+                        .filter(row -> row.email().origin.equals(origin))
+                        .limit(1))
+                .map(Row::nextAttemptAt)
+                .min(Comparator.naturalOrder());
     }
 
     @Override
@@ -277,6 +321,7 @@ final class SimulatedStore extends UnsimulatedPorts {
                     row == null ? expiring.get(mail.id()) : row.email(); // behind its group, it has no row
             if (row != null) {
                 indexOf(email).remove(row);
+                origins.count(email, -1);
             }
             email.stored = mail;
             index(email);
@@ -294,13 +339,15 @@ final class SimulatedStore extends UnsimulatedPorts {
                 dispatcher,
                 new Relay(state, last != null && last.state() == state ? last.since() : now(), report.lastError()));
         seenAt.put(dispatcher, now());
+        origins.onReport(dispatcher, report);
         return HeartbeatReply.of(retryAskedAt);
     }
 
     /** Unless heartbeats hang, it asks for a full report, which is safe. */
     @Override
     public Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
-        seenAt.replace(dispatcher, now().plus(extraLifetime));
+        call(outbox -> seenAt.replace(dispatcher, now().plus(extraLifetime)));
+        origins.onRenewal(dispatcher, now().plus(extraLifetime));
         return hasHangingHeartbeats ? Optional.of(HeartbeatReply.of(retryAt).markedAsHung()) : Optional.empty();
     }
 

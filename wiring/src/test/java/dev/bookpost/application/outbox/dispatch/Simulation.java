@@ -5,10 +5,13 @@ import dev.bookpost.application.outbox.alerts.OperatorAlerts;
 import dev.bookpost.application.outbox.blame.FailurePolicy;
 import dev.bookpost.application.outbox.dispatch.Providers.NamedGateway;
 import dev.bookpost.application.outbox.heldemails.HeldEmails;
+import dev.bookpost.application.outbox.origins.OriginClaims;
 import dev.bookpost.application.outbox.runtime.OutboxOptions;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.SenderSetup;
 import dev.bookpost.domain.outbox.rules.MailRules;
 import dev.bookpost.domain.outbox.rules.RetryPolicy;
 import java.time.Duration;
@@ -60,6 +63,9 @@ final class Simulation {
     boolean hasEvents;
     boolean usesKafka;
     int sendingDispatcher;
+
+    /** It changes with each clean restart, as when a setting is corrected. Emails are marked with it. */
+    SenderSetup setup = Setups.PRODUCTION;
 
     /** The end of the latest gap in which no process runs. */
     Duration stoppedUntil = Duration.ofDays(-1);
@@ -117,6 +123,9 @@ final class Simulation {
         SimulatedEmail email = new SimulatedEmail(emails.size(), time);
         emails.add(email);
         at(time, () -> {
+            if (email.origin.equals(Origin.UNMARKED) && email.number % 3 > 0 && !nodes.isEmpty()) {
+                email.origin = setup.origin();
+            }
             store.add(email);
             enqueued++;
             lastRequestAt = now;
@@ -140,6 +149,7 @@ final class Simulation {
     void restartAt(Duration time, Duration gap) {
         at(time, () -> {
             stoppedUntil = time.plus(gap);
+            setup = Setups.of("shop", "smtp.mail.example:" + time.toSeconds());
             nodes.forEach(Node::stop);
         });
         at(time.plus(gap), () -> IntStream.range(0, processes).forEach(this::start));
@@ -246,12 +256,14 @@ final class Simulation {
         Node(int process, Providers providers, DispatcherSettings settings) {
             this.process = process;
             isConsumer = usesKafka && !providers.primary().name().isEmpty();
+            SenderSetup own = setup;
+            OriginClaims claims = new OriginClaims(store, providers.claims(), () -> own, isConsumer, store::now);
             rounds = new DispatchRounds(
-                    store,
+                    claims,
                     new FailurePolicy.Setup(rules, retryFor, heldWithSteps(), FailurePolicy.ProviderRole.ONLY),
                     settings,
                     new DispatchObserver() {},
-                    providers,
+                    providers.claimingFrom(claims),
                     new DispatchRounds.Environment(
                             () -> now,
                             () -> START.plusNanos(now),

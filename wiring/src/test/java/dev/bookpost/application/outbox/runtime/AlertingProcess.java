@@ -16,13 +16,7 @@ public final class AlertingProcess {
 
     public AlertingProcess(OutboxStore store, AlertChannel webhook, Duration poll, InstantSource clock) {
         checks = new AlertChecks(
-                store,
-                () -> false,
-                false,
-                new AlertPoster(webhook, clock),
-                endExpired(store, mail -> onNews()),
-                poll,
-                clock);
+                store, () -> false, new AlertPoster(webhook, clock), endExpired(store, mail -> onNews()), poll, clock);
     }
 
     /** Returns the runtime's task that ends expired emails. */

@@ -33,6 +33,9 @@ record FlowPanel(Visit visit, Overviews.Figures figures, MailFlow flow) implemen
     private static MailFlow flowOf(Visit visit, Overviews.Figures figures) {
         MailFlow flow = MailFlow.of(figures.now());
         boolean blamesServerOrDatabase = flow == MailFlow.DATABASE_BEHIND || flow == MailFlow.RELAY_SLOW;
+        if (blamesServerOrDatabase && figures.origins().explainsDelay()) {
+            return MailFlow.OTHER_ORIGIN;
+        }
         if (blamesServerOrDatabase && wasJustResumed(visit.operations())) {
             return MailFlow.FLOWING;
         }
@@ -54,7 +57,7 @@ record FlowPanel(Visit visit, Overviews.Figures figures, MailFlow flow) implemen
         }
         return switch (flow) {
             case FLOWING -> isAllWell() ? "ok" : "wait";
-            case PAUSED, THROTTLED -> "wait";
+            case PAUSED, THROTTLED, OTHER_ORIGIN -> "wait";
             default -> figures.impact() == Impact.ALL_EMAILS ? "bad" : "wait";
         };
     }
@@ -70,6 +73,7 @@ record FlowPanel(Visit visit, Overviews.Figures figures, MailFlow flow) implemen
         return switch (flow) {
             case FLOWING -> usesFallback() ? "console.fallback" : "console.lost";
             case PAUSED -> "console.paused";
+            case OTHER_ORIGIN -> "console.delayed";
             case THROTTLED -> "console.throttled";
             case KAFKA_BEHIND, RELAY_SLOW, DATABASE_BEHIND -> "console.stands";
             default -> figures.impact() == Impact.ONE_PROCESS ? "console.partial" : "console.down";
@@ -171,7 +175,7 @@ record FlowPanel(Visit visit, Overviews.Figures figures, MailFlow flow) implemen
         return visit.mayChange()
                 && switch (flow) {
                     case FLOWING, THROTTLED -> usesFallback() || showsDelayed();
-                    case NO_DISPATCHER, KEY_MISSING -> false;
+                    case NO_DISPATCHER, KEY_MISSING, OTHER_ORIGIN -> false;
                     default -> true;
                 };
     }

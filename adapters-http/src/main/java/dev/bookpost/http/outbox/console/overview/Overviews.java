@@ -53,7 +53,7 @@ public final class Overviews {
             Optional<Instant> alertsFailingSince,
             Optional<RestoreRepository.SetAside> latestRestore,
             OptionalInt queuedAfterRestore,
-            List<String> conflictingSchemas) {
+            OriginWaits origins) {
 
         /** Returns the latest restore, if any emails are still set aside. */
         public Optional<RestoreRepository.SetAside> setAside() {
@@ -103,6 +103,6 @@ public final class Overviews {
                 visit.host().alerts().flatMap(alerts -> process.connections().call(alerts::failingSince)),
                 operations.losses().latestRestore(),
                 now.stats().paused() ? operations.losses().stillQueuedInPauseAfterRestore() : OptionalInt.empty(),
-                operations.status().conflictingSchemas());
+                OriginWaits.read(operations, now));
     }
 }

@@ -9,6 +9,8 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.OriginRepository;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
 import dev.bookpost.domain.outbox.rules.MailRules;
@@ -253,6 +255,16 @@ class DatabaseOrRowTest {
         @Override
         public ProvisionalRepository provisional() {
             return store.provisional();
+        }
+
+        @Override
+        public OutboxRepository ofOrigins(Set<Origin> origins) {
+            return this;
+        }
+
+        @Override
+        public OriginRepository origins() {
+            return store.origins();
         }
 
         @Override

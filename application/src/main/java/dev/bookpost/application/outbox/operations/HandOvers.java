@@ -1,0 +1,102 @@
+package dev.bookpost.application.outbox.operations;
+
+import dev.bookpost.domain.outbox.WaitingOrigin;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
+import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.origins.QueueByOrigin;
+import dev.bookpost.domain.outbox.runtime.Batches;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the emails that wait for one origin to a sender of another. */
+@NullMarked
+public record HandOvers(Operations operations) {
+
+    /**
+     * A hand-over that is possible now.
+     *
+     * @param from whose emails it moves
+     * @param to who gets them
+     */
+    public record Choice(WaitingOrigin from, QueueByOrigin.Sender to) {}
+
+    /** Returns which emails wait, and who could send them. */
+    public QueueByOrigin queue() {
+        return operations.transactions().manage(repository -> new QueueByOrigin(repository.origins()));
+    }
+
+    /**
+     * Chooses a hand-over by the ids of two origins. Either can be null if there is only one to choose from.
+     *
+     * @param preferred gets the emails if it is among several senders, and {@code to} is null
+     * @return nothing if no emails wait for that origin
+     * @throws IllegalStateException if no sender can take them, or the choice is not clear. The message lists the choices
+     */
+    public Optional<Choice> choose(@Nullable String from, @Nullable String to, Origin preferred) {
+        QueueByOrigin queue = queue();
+        List<WaitingOrigin> origins = queue.waiting().stream()
+                .filter(origin -> from == null || origin.id().equals(from))
+                .toList();
+        if (origins.size() > 1) {
+            throw new IllegalStateException("Emails wait for several origins. Choose one by its id:"
+                    + origins.stream()
+                            .map(origin -> line(origin.id(), origin.description()))
+                            .collect(Collectors.joining()));
+        }
+        return origins.stream()
+                .findFirst()
+                .map(origin -> new Choice(origin, chooseSender(queue.senders(), to, preferred)));
+    }
+
+    private static QueueByOrigin.Sender chooseSender(
+            List<QueueByOrigin.Sender> senders, @Nullable String to, Origin preferred) {
+        if (senders.isEmpty()) {
+            throw new IllegalStateException("No running process can send emails. Start the one that should send them.");
+        }
+        Origin wanted = to == null ? preferred : new Origin(to);
+        return senders.stream()
+                .filter(sender -> sender.origin().equals(wanted) || (to == null && senders.size() == 1))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("Choose one of the running senders by its id:"
+                        + senders.stream()
+                                .map(sender -> line(sender.origin().id(), sender.description()))
+                                .collect(Collectors.joining())));
+    }
+
+    private static String line(String id, String description) {
+        return "\n  " + id + "  " + description;
+    }
+
+    /** Moves the emails in many short transactions, and returns how many were queued. Dead ones move too, so that they can be requeued. */
+    public int apply(Choice choice) {
+        Origin from = new Origin(choice.from().id());
+        Origin to = choice.to().origin();
+        UUID entry = UUID.randomUUID();
+        Batches.repeatWhile(
+                () -> operations.change(repository -> repository.origins().moveDead(from, to)) > 0);
+        int total = 0;
+        for (int moved = moveSome(from, to, entry); moved > 0; moved = moveSome(from, to, entry)) {
+            total += moved;
+        }
+        // The old setup's failure may have put some back for an hour.
+        operations.change(repository -> {
+            repository.requestRetry();
+            return true;
+        });
+        return total;
+    }
+
+    private int moveSome(Origin from, Origin to, UUID entry) {
+        return operations.change(repository -> {
+            int moved = repository.origins().moveQueued(from, to);
+            if (moved > 0) {
+                repository.resends().log(entry, operations.operator().name(), LoggedAction.HANDED_OVER, moved);
+            }
+            return moved;
+        });
+    }
+}
