@@ -42,10 +42,18 @@ final class EmailLimits {
     static EmailAddress address(String field, @Nullable String text) {
         return Optional.ofNullable(text)
                 .flatMap(EmailAddress::parseAnyHost)
-                .orElseThrow(
-                        () -> new IllegalArgumentException(
-                                field
-                                        + " must be one email address such as ann@example.com, with only ASCII before the @ and no display name"));
+                .orElseThrow(() -> new IllegalArgumentException(field
+                        + " must be one email address such as ann@example.com, with only ASCII before the @ and no display name, but is "
+                        + quoted(text)));
+    }
+
+    /** The text can be anything that a visitor has typed, and may end up in a log. */
+    private static String quoted(@Nullable String text) {
+        if (text == null) {
+            return "null";
+        }
+        String start = text.length() > MAX_KEY ? text.substring(0, MAX_KEY) + "..." : text;
+        return '"' + start.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?") + '"';
     }
 
     static String line(String field, @Nullable String text, int maxLength) {

@@ -2,16 +2,12 @@ package dev.bookpost.spring.internal.sender;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.smtp.outbox.mime.AddressGroups;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -24,10 +20,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopConfigException;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.dao.DataAccessException;
-import org.springframework.dao.InvalidDataAccessResourceUsageException;
-import org.springframework.mail.MailParseException;
-import org.springframework.mail.MailSendException;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.util.ClassUtils;
@@ -125,68 +117,15 @@ final class OutboxMailSender extends JavaMailSenderImpl implements MethodInterce
 
     @Override
     protected void doSend(MimeMessage[] messages, Object @Nullable [] originalMessages) {
-        Object[] given = originalMessages == null ? messages : originalMessages;
+        MessageBatch batch = new MessageBatch(
+                originalMessages == null ? messages : originalMessages,
+                emails -> outbox.get().accept(emails));
         if (hasChanged()) {
-            throw noneQueued(
-                    given,
-                    "The mail sender's server or login has changed since the application started, but"
-                            + " the outbox would still use the old one. Restart the application with the new settings. "
-                            + MailSenders.USE_SOURCE,
-                    null);
+            throw batch.refuseAll("The mail sender's server or login has changed since the application started, but"
+                    + " the outbox would still use the old one. Restart the application with the new settings. "
+                    + MailSenders.USE_SOURCE);
         }
-        List<OutgoingEmail> emails = new ArrayList<>();
-        Map<Object, Exception> failed = new LinkedHashMap<>();
-        for (int i = 0; i < messages.length; i++) {
-            try {
-                emails.add(toEmail(messages[i]).retryRefusedAddress()); // as without the outbox
-            } catch (IOException | MessagingException | IllegalArgumentException e) {
-                if (messages.length == 1 || hasValidRecipients(messages[i])) {
-                    throw invalid(e);
-                }
-                // A mail server would refuse only this message, and Spring would send the others.
-                failed.put(given[i], invalid(e));
-            }
-        }
-        store(emails, given);
-        if (!failed.isEmpty()) {
-            throw new MailSendException(failed);
-        }
-    }
-
-    /** Whether there is a recipient, and the outbox accepts every one. It does not count them. */
-    private static boolean hasValidRecipients(MimeMessage message) {
-        try {
-            List<String> recipients = AddressGroups.expand("recipient", message.getAllRecipients());
-            recipients.forEach(OutgoingEmail::to); // throws for an invalid address
-            return !recipients.isEmpty();
-        } catch (MessagingException | IllegalArgumentException refused) {
-            return false;
-        }
-    }
-
-    private void store(List<OutgoingEmail> emails, Object[] given) {
-        try {
-            outbox.get().accept(emails);
-        } catch (IllegalArgumentException e) {
-            throw invalid(e);
-        } catch (DataAccessException e) {
-            String advice = e instanceof InvalidDataAccessResourceUsageException ? ": " + e.getMessage() : "";
-            throw noneQueued(given, "Could not store the message in the outbox" + advice, e);
-        }
-    }
-
-    /** Names every message, as Spring does if it cannot connect, because a caller may send only the named ones again. */
-    private static MailSendException noneQueued(Object[] messages, String why, @Nullable Exception cause) {
-        Exception notQueued = new IllegalStateException("Not queued");
-        Map<Object, Exception> failed = new LinkedHashMap<>();
-        for (Object message : messages) {
-            failed.put(message, notQueued);
-        }
-        return new MailSendException(why, cause, failed);
-    }
-
-    private static MailParseException invalid(Exception cause) {
-        return new MailParseException("Could not enqueue the message: " + cause.getMessage(), cause);
+        batch.enqueue(index -> toEmail(messages[index]).retryRefusedAddress()); // as without the outbox
     }
 
     /** The outbox adds a canonical envelope sender when it sends. Any other spelling has to be stored with the email. */

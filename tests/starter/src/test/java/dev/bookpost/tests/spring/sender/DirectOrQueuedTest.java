@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.MailException;
 import org.springframework.mail.MailParseException;
@@ -56,6 +58,8 @@ class DirectOrQueuedTest extends SpringHost {
     private static List<Call> calls() {
         SimpleMailMessage badCc = message("eve@mail.example");
         badCc.setCc(BAD);
+        SimpleMailMessage badFrom = message("eve@mail.example");
+        badFrom.setFrom(BAD);
         Result refusedAtOnce = new Result(List.of(), MailParseException.class, List.of());
         return List.of(
                 new Call("one", List.of(message(ANN)), new Result(List.of(ANN), null, List.of())),
@@ -63,6 +67,7 @@ class DirectOrQueuedTest extends SpringHost {
                 new Call("bad first", List.of(message(BAD), message(ANN), message(BOB)), Result.allButOne(0, ANN, BOB)),
                 new Call("bad last", List.of(message(ANN), message(BOB), message(BAD)), Result.allButOne(2, ANN, BOB)),
                 new Call("bad in Cc", List.of(message(ANN), badCc, message(BOB)), Result.allButOne(1, ANN, BOB)),
+                new Call("bad From", List.of(message(ANN), badFrom, message(BOB)), Result.allButOne(1, ANN, BOB)),
                 new Call("no recipient", List.of(message(ANN), message(), message(BOB)), Result.allButOne(1, ANN, BOB)),
                 new Call(
                         "all bad",
@@ -74,9 +79,9 @@ class DirectOrQueuedTest extends SpringHost {
     }
 
     @Test
-    void a_bad_recipient_fails_only_its_own_message() {
+    void a_bad_address_fails_only_its_own_message() {
         provider.script = (stage, argument) ->
-                stage.equals("RCPT") && argument.startsWith("jos") ? "553 5.1.3 Bad address" : null;
+                stage.matches("MAIL|RCPT") && argument.startsWith("jos") ? "553 5.1.3 Bad address" : null;
         JavaMailSender direct = start("bookpost.outbox.enabled=false");
         JavaMailSender queueing = start("bookpost.outbox.dispatch=false");
 
@@ -105,21 +110,30 @@ class DirectOrQueuedTest extends SpringHost {
         assertThat(context.getBean(JdbcMailOutbox.class).sendDue()).isZero();
     }
 
-    @Test
-    void any_other_invalid_message_queues_none_of_the_call() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void so_does_any_other_invalid_message_and_a_refused_address_is_named(boolean inTransaction) {
         JavaMailSender sender = start("bookpost.outbox.dispatch=false");
-        SimpleMailMessage badSender = message(BOB);
-        badSender.setFrom(BAD);
+        SimpleMailMessage noSender = message("eve@mail.example");
+        noSender.setFrom(null);
         SimpleMailMessage tooMany = message(IntStream.rangeClosed(0, 1_000)
                 .mapToObj(n -> n + "@mail.example")
                 .toArray(String[]::new));
+        SimpleMailMessage badRecipient = message(BAD);
+        Runnable send = () -> assertThatExceptionOfType(MailSendException.class)
+                .isThrownBy(() -> sender.send(message(ANN), noSender, badRecipient, tooMany, message(BOB)))
+                .withMessageContaining(BAD)
+                .satisfies(thrown -> assertThat(thrown.getFailedMessages().keySet())
+                        .containsExactly(noSender, badRecipient, tooMany));
 
-        for (SimpleMailMessage invalid : List.of(badSender, tooMany)) {
-            assertThatThrownBy(() -> sender.send(message(ANN), message(BAD), invalid))
-                    .isInstanceOf(MailParseException.class);
+        if (inTransaction) {
+            transaction().executeWithoutResult(status -> send.run());
+        } else {
+            send.run();
         }
 
-        assertThat(context.getBean(JdbcMailOutbox.class).sendDue()).isZero();
+        context.getBean(JdbcMailOutbox.class).sendDue();
+        assertThat(provider.recipients()).containsExactlyInAnyOrder(ANN, BOB);
     }
 
     @Test

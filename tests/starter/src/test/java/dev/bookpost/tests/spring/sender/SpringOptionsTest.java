@@ -109,10 +109,9 @@ class SpringOptionsTest extends SpringHost {
                 "Kind: ",
                 "Group: twice",
                 "Reference: " + "x".repeat(201))) {
-            MimeMessage valid = withHeaders(List.of(BOB));
             MimeMessage mime = withHeaders(List.of(ANN), "X-Bookpost-Group: one", "X-Bookpost-" + invalid);
 
-            assertThatThrownBy(() -> sender.send(valid, mime), invalid)
+            assertThatThrownBy(() -> sender.send(mime), invalid)
                     .isInstanceOf(MailParseException.class)
                     .hasMessageContaining("X-Bookpost-" + invalid.split(":", 2)[0]);
         }
