@@ -26,7 +26,7 @@ final class ActionFields {
             "resend",
             List.of("id"),
             "requeue-all",
-            List.of("recipient", "reference", "kind", "since", "before", "reason"),
+            List.of("recipient", "reference", "kind", "since", "before", "reason", "matched"),
             "discard-queued",
             List.of("filter", "upTo", "matched"),
             "lift-suppression",

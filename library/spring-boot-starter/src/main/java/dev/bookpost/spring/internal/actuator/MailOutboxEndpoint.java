@@ -174,9 +174,9 @@ public final class MailOutboxEndpoint {
                     QueueDiscard.run(actions, filterOf(QueueDiscard.parse(filter)), dryRun, upTo, matched);
                 case "requeue-all" -> {
                     require(
-                            !given.isEmpty() || Boolean.TRUE.equals(all),
+                            !conditions.byName().isEmpty() || reason != null || Boolean.TRUE.equals(all),
                             "requeue-all needs a filter, or all set to true");
-                    yield requeueAll(actions, conditions, reason, dryRun);
+                    yield requeueAll(actions, conditions, reason, dryRun, matched);
                 }
                 case "requeue" -> describe(actions.tryRequeue(matching(uuid(id), conditions, address, reason)));
                 case "discard" -> describe(actions.tryDiscard(matching(uuid(id), conditions, address, reason)));
@@ -205,17 +205,30 @@ public final class MailOutboxEndpoint {
     }
 
     private static Map<String, Object> requeueAll(
-            OutboxActions actions, OperatorFilter conditions, @Nullable String reason, @Nullable Boolean dryRun) {
+            OutboxActions actions,
+            OperatorFilter conditions,
+            @Nullable String reason,
+            @Nullable Boolean dryRun,
+            @Nullable Integer matched) {
         // Actuator drops unknown fields, so a default would turn a misspelled dry run into a real one.
         require(dryRun != null, "requeue-all needs dryRun: true to count the emails, or false to send them");
         Map<String, @Nullable String> applied = conditions.byName();
         if (reason != null) {
             applied.put("reason", reason);
         }
-        BulkResult result = actions.requeueAll(
-                filterOf(conditions),
-                reason == null ? null : oneOf("reason", Reason.values(), reason),
-                Boolean.TRUE.equals(dryRun));
+        Reason code = reason == null ? null : oneOf("reason", Reason.values(), reason);
+        BulkResult result = actions.requeueAll(filterOf(conditions), code, true);
+        if (Boolean.FALSE.equals(dryRun)) {
+            // For the same reason, a misspelled filter would match more than was meant.
+            require(
+                    matched != null,
+                    "Count the emails with dryRun: true. Then send dryRun: false with the matched of that answer");
+            require(
+                    result.matched() <= requireNonNullElse(matched, 0),
+                    result.matched()
+                            + " emails match, which is more than was counted. Check the filter, and count again");
+            result = actions.requeueAll(filterOf(conditions), code, false);
+        }
         Map<String, Object> response = new TreeMap<>(
                 Map.of("matched", result.matched(), "requeued", result.done(), "skipped", result.skipped()));
         response.put("dryRun", Boolean.TRUE.equals(dryRun));

@@ -148,7 +148,17 @@ public class SpringOperationsTest extends SpringHost {
         assertThat(call("read", Map.of("what", "suppressions"))).contains(ANN);
         assertThat(call("act", Map.of("action", "requeue-all", "kind", "email", "dryRun", true)))
                 .isEqualTo("{dryRun=true, filter={kind=email}, matched=1, requeued=0, skipped={SUPPRESSED=1}}");
-        assertThat(call("act", Map.of("action", "requeue-all", "dryRun", false, "since", "2999-01-01T00:00:00Z")))
+        assertThat(call(
+                        "act",
+                        Map.of(
+                                "action",
+                                "requeue-all",
+                                "dryRun",
+                                false,
+                                "matched",
+                                0,
+                                "since",
+                                "2999-01-01T00:00:00Z")))
                 .startsWith("{dryRun=false, filter={since=2999-01-01T00:00:00Z}, matched=0,");
         assertThat(call(
                         "act",
@@ -175,6 +185,24 @@ public class SpringOperationsTest extends SpringHost {
         assertThat(call("read", Map.of("what", id + "." + UUID.randomUUID())))
                 .contains("DISCARDED")
                 .doesNotContain(ANN);
+    }
+
+    @Test
+    void requeue_all_retries_no_more_emails_than_its_dry_run_has_counted() {
+        start("bookpost.outbox.dispatch=false", "management.endpoints.web.exposure.include=mailoutbox")
+                .send(message(ANN, "bob@mail.example"));
+        JdbcMailOutbox outbox = context.getBean(JdbcMailOutbox.class);
+        db.execute("update bookpost.email_outbox set dead = true, reason = 'REFUSED'");
+        Map<String, Object> request = new HashMap<>(Map.of("action", "requeue-all", "kind", "email", "dryRun", false));
+
+        request.put("recipent", ANN);
+        assertThatThrownBy(() -> call("act", request)).hasMessageContaining("matched");
+        request.put("matched", 1);
+        assertThatThrownBy(() -> call("act", request)).hasMessageContaining("2 emails match");
+        assertThat(outbox.stats().dead()).isEqualTo(2);
+
+        request.put("recipient", ANN);
+        assertThat(call("act", request)).contains("matched=1, requeued=1");
     }
 
     @Test
@@ -226,7 +254,7 @@ public class SpringOperationsTest extends SpringHost {
         List<Map<String, Object>> requests = List.of(
                 Map.of("action", "requeue", "id", dead.toString()),
                 Map.of("action", "discard", "id", dead.toString()),
-                Map.of("action", "requeue-all", "all", true, "dryRun", false),
+                Map.of("action", "requeue-all", "all", true, "dryRun", false, "matched", 1),
                 Map.of("action", "erase", "address", ANN),
                 Map.of("action", "pause"));
 
