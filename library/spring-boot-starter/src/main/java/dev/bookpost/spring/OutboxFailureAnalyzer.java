@@ -14,6 +14,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
+import org.springframework.mail.MailSender;
 
 /** Explains a failed start in place of a stack trace. */
 @NullMarked
@@ -51,6 +52,9 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
             if (cause instanceof NoSuchBeanDefinitionException missing && isAboutTheOutbox(missing)) {
                 return explain(missing);
             }
+            if (cause instanceof NoSuchBeanDefinitionException missing && isSenderOfDisabledOutbox(missing)) {
+                return explainMissingSender(missing);
+            }
         }
         return null;
     }
@@ -63,6 +67,24 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
     private static boolean isAboutTheOutbox(NoSuchBeanDefinitionException missing) {
         Class<?> type = missing.getBeanType();
         return type != null && OUTBOX_BEANS.contains(type) && missing.getNumberOfBeansFound() == 0;
+    }
+
+    private boolean isSenderOfDisabledOutbox(NoSuchBeanDefinitionException missing) {
+        Class<?> type = missing.getBeanType();
+        return type != null
+                && MailSender.class.isAssignableFrom(type)
+                && missing.getNumberOfBeansFound() == 0
+                && environment.containsProperty("bookpost.outbox.url")
+                && !Switch.ENABLED.isOn(environment);
+    }
+
+    private static FailureAnalysis explainMissingSender(NoSuchBeanDefinitionException missing) {
+        return new FailureAnalysis(
+                "A bean needs a JavaMailSender, but bookpost.outbox.enabled is false, so the outbox supplies none and"
+                        + " bookpost.outbox.url is not used. " + missing.getMessage(),
+                "In tests, replace that property with bookpost.outbox.url=capture://default, which sends nothing."
+                        + " To send directly, set spring.mail.host.",
+                missing);
     }
 
     private FailureAnalysis explain(NoSuchBeanDefinitionException missing) {

@@ -334,6 +334,23 @@ public class SpringSendersTest extends SpringHost {
 
     record Service(TransactionalOutbox outbox) {}
 
+    record Mailer(JavaMailSender sender) {}
+
+    @Test
+    void a_disabled_outbox_that_was_to_supply_the_sender_names_capture() {
+        usesMailProperties = false;
+        try {
+            assertThat(failure(
+                            beans -> beans.registerBean(Mailer.class),
+                            "bookpost.outbox.enabled=false",
+                            "bookpost.outbox.url=resend://re_secret@default"))
+                    .contains("bookpost.outbox.url=capture://default")
+                    .doesNotContain("re_secret");
+        } finally {
+            usesMailProperties = true;
+        }
+    }
+
     @Test
     void injecting_a_disabled_outbox_names_the_property() {
         assertThat(failure(beans -> beans.registerBean(Service.class), "bookpost.outbox.enabled=false"))
