@@ -45,6 +45,7 @@
     </dependency>
     <!-- Later versions send usage statistics. -->
     <dependency><groupId>org.liquibase</groupId><artifactId>liquibase-core</artifactId><version>4.29.2</version></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-webmvc</artifactId><version>6.2.19</version></dependency>
     <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>5.23.0</version></dependency>
   </dependencies>
 

@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,7 +35,11 @@ public final class WebhookFilter implements Filter, Ordered {
 
     private final Supplier<JdbcMailOutbox> outbox;
 
-    public WebhookFilter(Supplier<JdbcMailOutbox> outbox) {
+    private final BiPredicate<Provider, HttpServletRequest> serves;
+
+    /** Takes which requests it may answer. The others pass through unread. */
+    public WebhookFilter(Supplier<JdbcMailOutbox> outbox, BiPredicate<Provider, HttpServletRequest> serves) {
+        this.serves = serves;
         this.outbox = outbox;
     }
 
@@ -45,7 +50,9 @@ public final class WebhookFilter implements Filter, Ordered {
             Matcher path = PATH.matcher(
                     http.getRequestURI().substring(http.getContextPath().length()));
             Optional<Provider> provider = path.matches() ? Provider.withId(path.group(1)) : Optional.empty();
-            if (provider.isPresent() && answer(provider.get(), http, (HttpServletResponse) response)) {
+            if (provider.isPresent()
+                    && serves.test(provider.get(), http)
+                    && answer(provider.get(), http, (HttpServletResponse) response)) {
                 return;
             }
         }
