@@ -1,23 +1,32 @@
 package dev.bookpost.spring;
 
 import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.JobExit;
 import dev.bookpost.outbox.MailServerSource;
 import dev.bookpost.spring.internal.config.Switch;
 import dev.bookpost.spring.internal.sender.BeanUsage;
 import dev.bookpost.spring.internal.sender.MailServerSetup;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
 
 /** Starts sending once all beans exist, and stops after the web server but before the data source closes. */
 @NullMarked
 final class OutboxLifecycle implements SmartLifecycle, ApplicationListener<ApplicationStartedEvent> {
 
     private static final String POOL_LIFECYCLE = "org.springframework.boot.jdbc.HikariCheckpointRestoreLifecycle";
+
+    private static final List<String> WEB_CONTEXTS = List.of(
+            "org.springframework.web.context.WebApplicationContext",
+            "org.springframework.boot.web.reactive.context.ReactiveWebApplicationContext",
+            "org.springframework.boot.web.context.reactive.ReactiveWebApplicationContext");
 
     private final JdbcMailOutbox outbox;
     private final Duration shutdownWait;
@@ -68,8 +77,24 @@ final class OutboxLifecycle implements SmartLifecycle, ApplicationListener<Appli
 
     @Override
     public void stop() {
-        outbox.drain(shutdownWait);
+        if (isJobWithDefaultWait()) {
+            JobExit.drain(outbox, shutdownWait);
+        } else {
+            outbox.drain(shutdownWait);
+        }
         outbox.close();
+    }
+
+    /** A web application can be stopped without a signal, as in a redeployment, and its next start sends the rest. */
+    private boolean isJobWithDefaultWait() {
+        boolean isWeb = WEB_CONTEXTS.stream()
+                .anyMatch(name -> ClassUtils.isPresent(name, context.getClassLoader())
+                        && ClassUtils.resolveClassName(name, context.getClassLoader())
+                                .isInstance(context));
+        return !isWeb
+                && !Binder.get(context.getEnvironment())
+                        .bind("bookpost.outbox.shutdown-wait", Duration.class)
+                        .isBound();
     }
 
     @Override

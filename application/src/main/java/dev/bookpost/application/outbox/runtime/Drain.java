@@ -124,7 +124,7 @@ final class Drain {
         }
     }
 
-    private boolean isSending(Stats now) {
+    boolean isSending(Stats now) {
         RelayState state = now.relay().state();
         boolean isBrief = isBriefFailure(now.relay());
         return (now.due() + now.sending() + now.published() > 0 || (now.pending() > 0 && (isBrief || hasJustFailed())))
@@ -152,7 +152,7 @@ final class Drain {
         return store.readProblems(problems -> Impact.of(now, problems) != Impact.ALL_EMAILS);
     }
 
-    private static <T> T within(Duration limit, Callable<T> work)
+    static <T> T within(Duration limit, Callable<T> work)
             throws ExecutionException, TimeoutException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(work);
         Thread.ofPlatform().daemon().name("outbox-drain").start(task);

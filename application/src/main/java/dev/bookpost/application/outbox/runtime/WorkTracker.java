@@ -43,6 +43,7 @@ public final class WorkTracker {
     }
 
     private final OutboxStore store;
+    private final OwnEmails ownEmails;
     private final boolean hasLongPoll;
     private final AtomicReference<QueueState> queue = new AtomicReference<>(QueueState.UNCHANGED);
 
@@ -55,6 +56,7 @@ public final class WorkTracker {
 
     public WorkTracker(OutboxStore store, Duration poll) {
         this.store = store;
+        ownEmails = new OwnEmails(store);
         hasLongPoll = poll.compareTo(DispatcherSettings.DEFAULT.poll()) > 0;
     }
 
@@ -85,6 +87,11 @@ public final class WorkTracker {
 
     void onEnqueue(UUID id) {
         unannounced.set(id);
+        ownEmails.onEnqueue(id);
+    }
+
+    OwnEmails ownEmails() {
+        return ownEmails;
     }
 
     /** Notes a commit that may have made emails due. */
@@ -107,6 +114,7 @@ public final class WorkTracker {
     /** Takes each email that this process has written. */
     public void onWritten(Mail mail) {
         unannounced.updateAndGet(id -> mail.id().equals(id) ? null : id);
+        ownEmails.onWritten(mail);
         queue.compareAndSet(QueueState.UNCHANGED, QueueState.CHANGED);
         alerts.ifPresent(checks -> checks.onWritten(mail));
     }

@@ -57,14 +57,29 @@ class PackagedJobExitTest extends PackagedJobFixture {
         return log;
     }
 
-    @Test
-    void emails_that_a_slow_server_has_not_taken_are_reported() throws IOException, InterruptedException {
+    private void slowDownServer() {
         server.script = (stage, argument) -> {
             Thread.sleep(stage.equals("DOT") ? 1_000 : 0); // the server takes a second for each email
             return null;
         };
+    }
 
-        String log = runJob("slow server", server.port(), "job.emails=200");
+    @Test
+    void by_default_a_job_waits_until_a_slow_server_has_taken_its_emails() throws IOException, InterruptedException {
+        slowDownServer();
+
+        String log = runJob("slow server, default wait", server.port(), "job.emails=100");
+
+        assertThat(server.accepted).as(log).hasSize(100);
+        assertThat(webhook.requests).isEmpty();
+    }
+
+    @Test
+    void emails_that_a_slow_server_has_not_taken_within_the_limit_are_reported()
+            throws IOException, InterruptedException {
+        slowDownServer();
+
+        String log = runJob("slow server", server.port(), "job.emails=200", "bookpost.outbox.shutdown-wait=10s");
 
         int left = 200 - server.accepted.size();
         assertThat(webhook.requests)
