@@ -125,8 +125,9 @@ public final class Settings extends DatabaseSettings {
     @Option(names = "--outbox-hold-uncertain", split = ",",
             description = "Kinds of email that are marked dead, not retried, when they may have been delivered.")
     public Set<String> outboxHoldUncertain = Set.of();
-    @Option(names = "--history-retention", description = "How long finished and dead emails are kept.")
-    public Duration historyRetention = DEFAULTS.retention();
+    @Option(names = "--history-retention",
+            description = "How long finished emails are kept (30 days). If it is set, dead emails also go after that.")
+    public Duration historyRetention;
 
     @Option(names = "--kafka-bootstrap", description = "Kafka brokers, as host:port,host:port.")
     public String kafkaBootstrap;

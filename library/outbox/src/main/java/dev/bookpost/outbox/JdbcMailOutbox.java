@@ -272,7 +272,7 @@ public final class JdbcMailOutbox implements MailOutbox {
 
     /**
      * Returns one page of the suppressed addresses, in alphabetical order. An address is suppressed when a mail server
-     * or a bounce says that it does not exist, or a provider has it on its own list. Emails to it are then discarded.
+     * or a bounce says that it does not exist, or a provider has it on its own list. Emails to it are then discarded, unless a mail server has only refused it.
      *
      * @param after the {@code next} of the previous page, or null for the first
      * @param limit the most addresses to return, from 1 to 200

@@ -402,7 +402,10 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Sets how long history, deduplication keys and dead emails are kept. The default is 30 days. */
+    /**
+     * Sets how long history, deduplication keys and dead emails are kept. The default is 30 days, but a dead email then stays until it
+     * is discarded, unless it is sensitive, has expired or was rolled back.
+     */
     public MailOutboxBuilder retention(Duration retention) {
         require(!retention.isZero(), "retention must be greater than zero"); // it would end deduplication
         options.retention(retention);
@@ -420,7 +423,8 @@ public final class MailOutboxBuilder {
 
     /**
      * Sets how long a sent email can be read in the console and {@linkplain JdbcMailOutbox#resend resent}, up to the {@link #retention}.
-     * By default, a process keeps nothing, and leaves alone what others have kept. A shorter period, or zero, also applies to what is
+     * By default, a process keeps no sent email, and leaves alone what others have kept. An email that is skipped for a suppression
+     * is kept as long as its history, unless this is zero. A shorter period, or zero, also applies to what is
      * already kept, once this process starts sending. Mark emails with
      * codes or reset links as {@linkplain OutgoingEmail#sensitive sensitive}.
      */

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An email's addresses are sent as you spelled them, and so are the builder's {@code from} and {@code replyTo}.
  * Recipients are tracked, suppressed and erased in lower case.
+ *
+ * <p>An address that a mail server has refused before is tried again, and acceptance lifts its suppression. One that has
+ * bounced, or is on a provider's suppression list, is not tried.
  */
 @NullMarked
 public final class OutgoingEmail {
@@ -61,7 +64,6 @@ public final class OutgoingEmail {
     private @Nullable Instant dueAt;
     private @Nullable Instant expiresAt;
     private boolean bulk;
-    private boolean retriesRefused;
     private boolean sensitive;
 
     private OutgoingEmail(Mailbox recipient) {
@@ -304,12 +306,8 @@ public final class OutgoingEmail {
         return this;
     }
 
-    /**
-     * Tries the address even if it is suppressed because a mail server once said that it does not exist. Acceptance then
-     * lifts the suppression. An address that has bounced or is on a provider's suppression list is still not tried.
-     */
+    /** Changes nothing, because every email tries a refused address again. */
     public OutgoingEmail retryRefusedAddress() {
-        retriesRefused = true;
         return this;
     }
 
@@ -368,7 +366,7 @@ public final class OutgoingEmail {
                         mailbox.ownSpelling(),
                         envelopeFrom,
                         complete != null && complete.hasOwnId(),
-                        retriesRefused,
+                        true,
                         sensitive,
                         contentKey,
                         Map.of()),

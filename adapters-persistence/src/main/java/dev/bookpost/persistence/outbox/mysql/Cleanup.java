@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Removes what is older than the retention period. It skips locked rows, and so never waits for an application. */
 @NullMarked
-record Cleanup(DSLContext db, Instant before) {
+record Cleanup(DSLContext db, Instant before, boolean endsAllDead) {
 
     /** Returns the limit if there may be more to do. Locked emails count too, unless nothing else was left in their batch. */
     int apply(int limit) {
@@ -75,7 +75,13 @@ record Cleanup(DSLContext db, Instant before) {
     }
 
     private Condition isOld(Lane lane) {
-        return lane.hasEmail().and(EMAIL.NEXT_ATTEMPT_AT.lt(before));
+        Condition isOld = lane.hasEmail().and(EMAIL.NEXT_ATTEMPT_AT.lt(before));
+        return lane != Lane.DEAD || endsAllDead
+                ? isOld
+                : isOld.and(DSL.or(
+                        EMAIL.EXPIRES_AT.lt(Sql.NOW),
+                        MysqlProvisional.REASONS.isRolledBack(),
+                        MysqlResendRepository.isSensitive(db)));
     }
 
     private List<UUID> findOld(Lane lane, int limit) {

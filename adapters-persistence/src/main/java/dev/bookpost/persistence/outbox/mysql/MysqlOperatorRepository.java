@@ -271,8 +271,8 @@ record MysqlOperatorRepository(DSLContext db, Origin origin) implements Operator
     }
 
     @Override
-    public int forget(Instant before, int limit) {
-        int batch = new Cleanup(db, before).apply(limit);
+    public int forget(Instant before, boolean endsAllDead, int limit) {
+        int batch = new Cleanup(db, before, endsAllDead).apply(limit);
         return batch == limit
                 ? limit
                 : Math.max(batch, MysqlOutboxStore.tally(db).deleteOld(now(), limit));

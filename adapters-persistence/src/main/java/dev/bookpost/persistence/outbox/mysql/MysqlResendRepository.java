@@ -112,11 +112,15 @@ final class MysqlResendRepository extends SqlResendRepository {
         this.origin = origin;
     }
 
+    static Condition isSensitive(DSLContext db) {
+        return Sql.contains(db, EMAIL.PAYLOAD, SENSITIVE);
+    }
+
     @Override
     protected void insertKept(List<UUID> ids, KeepPolicy policy) {
         Field<String> omitted = DSL.when(
                         EMAIL.PAYLOAD_BYTES.gt(KeepPolicy.MAX_BYTES), DSL.inline(ResendRefusal.TOO_LARGE.name()))
-                .when(Sql.contains(db, EMAIL.PAYLOAD, SENSITIVE), DSL.inline(ResendRefusal.SENSITIVE.name()))
+                .when(isSensitive(db), DSL.inline(ResendRefusal.SENSITIVE.name()))
                 .when(EMAIL.EXPIRES_AT.le(Sql.NOW), DSL.inline(ResendRefusal.EXPIRED.name()));
         Condition isKept = omitted.isNull();
         Field<Instant> end = Sql.after(policy.applicationPeriod());

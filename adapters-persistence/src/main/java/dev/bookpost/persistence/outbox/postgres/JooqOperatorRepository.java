@@ -495,7 +495,7 @@ public record JooqOperatorRepository(DSLContext db, Origin origin) implements Op
     }
 
     @Override
-    public int forget(Instant before, int limit) {
+    public int forget(Instant before, boolean endsAllDead, int limit) {
         db.deleteFrom(OUTBOX_ACT).where(OUTBOX_ACT.AT.lt(before)).execute();
         db.deleteFrom(OUTBOX_DISPATCHER).where(DispatcherReports.HEARTBEATS.isObsolete(db, before)).execute();
         db.deleteFrom(OUTBOX_MAILBOX_FAILURE).where(OUTBOX_MAILBOX_FAILURE.EXPIRES_AT.lt(before)).execute();
@@ -508,6 +508,9 @@ public record JooqOperatorRepository(DSLContext db, Origin origin) implements Op
                         .from(EMAIL_OUTBOX)
                         .where(IS_DEAD)
                         .and(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(before))
+                        .and(endsAllDead ? noCondition() : or(
+                                EMAIL_OUTBOX.EXPIRES_AT.lt(currentInstant()), JooqProvisional.REASONS.isRolledBack(),
+                                KeptInserts.IS_SENSITIVE, KeptInserts.HAS_TOKEN))
                         .limit(limit)
                         .forUpdate()
                         .skipLocked()),

@@ -13,7 +13,6 @@ import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.JSONB;
 import org.jooq.Query;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -32,6 +31,14 @@ final class KeptInserts {
             .CONTENT_ID
             .isNotNull()
             .or(DSL.function("jsonb_exists", Boolean.class, EMAIL_OUTBOX.PAYLOAD, DSL.inline("message")));
+
+    static final Condition IS_SENSITIVE = DSL.jsonbGetAttributeAsText(
+                    DSL.jsonbGetAttribute(EMAIL_OUTBOX.PAYLOAD, "envelope"), "sensitive")
+            .eq("true");
+
+    /** Whether an email of the booking service holds a secret link. */
+    static final Condition HAS_TOKEN =
+            DSL.jsonbGetAttributeAsText(EMAIL_OUTBOX.PAYLOAD, "token").isNotNull();
 
     private static final SqlTemplate INSERT = new SqlTemplate(query());
 
@@ -87,13 +94,9 @@ final class KeptInserts {
 
     /** Returns null for contents that may be kept. */
     private static Field<String> whyOmitted() {
-        Field<JSONB> envelope = DSL.jsonbGetAttribute(EMAIL_OUTBOX.PAYLOAD, "envelope");
-        Condition isExcluded = EMAIL_OUTBOX
-                .KIND
-                .ne(DSL.all(SERVICE_KINDS))
-                .or(DSL.jsonbGetAttributeAsText(EMAIL_OUTBOX.PAYLOAD, "token").isNotNull());
+        Condition isExcluded = EMAIL_OUTBOX.KIND.ne(DSL.all(SERVICE_KINDS)).or(HAS_TOKEN);
         return DSL.when(ClaimQueries.BYTES.gt(KeepPolicy.MAX_BYTES), ResendRefusal.TOO_LARGE.name())
-                .when(DSL.jsonbGetAttributeAsText(envelope, "sensitive").eq("true"), ResendRefusal.SENSITIVE.name())
+                .when(IS_SENSITIVE, ResendRefusal.SENSITIVE.name())
                 .when(IS_FROM_APPLICATION.not().and(isExcluded), ResendRefusal.NEVER_KEPT.name())
                 .when(EMAIL_OUTBOX.EXPIRES_AT.le(JooqOutboxRepository.currentInstant()), ResendRefusal.EXPIRED.name());
     }

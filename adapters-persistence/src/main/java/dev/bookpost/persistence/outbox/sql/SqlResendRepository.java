@@ -4,6 +4,7 @@ import static dev.bookpost.persistence.outbox.sql.ResendTables.tableOf;
 
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
@@ -120,9 +121,17 @@ public abstract class SqlResendRepository implements ResendRepository {
     }
 
     private Shortened shorten(Condition which, Duration period, int limit) {
+        // A skipped email keeps its contents as long as its history, unless nothing is to be kept.
+        Condition wasSent = DSL.field(DSL.selectCount()
+                        .from(tableOf(emails.id()))
+                        .where(
+                                emails.id().eq(kept.id()),
+                                tables.outcomes().reason().eq(Reason.SUPPRESSED.name())))
+                .eq(0);
         return Savepoints.ifPermitted(
                 db,
-                () -> new KeptCleanup(db, tables).shorten(which, period, keptAtPlus(period), limit),
+                () -> new KeptCleanup(db, tables)
+                        .shorten(period.isZero() ? which : which.and(wasSent), period, keptAtPlus(period), limit),
                 new Shortened(0, false));
     }
 

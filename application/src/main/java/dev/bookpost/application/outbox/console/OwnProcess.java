@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.console;
 
 import dev.bookpost.application.outbox.writefailures.WriteStatus;
-import java.time.Duration;
+import dev.bookpost.domain.outbox.resend.DeadRetention;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 public record OwnProcess(
         WriteStatus writes,
         Supplier<BounceSources> bounces,
-        Supplier<Optional<Duration>> retention,
+        Supplier<Optional<DeadRetention>> retention,
         ConnectionLimit connections) {
 
     /** For a console that is not connected to a running outbox. */

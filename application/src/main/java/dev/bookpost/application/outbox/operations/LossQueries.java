@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.health.Overview;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
 import dev.bookpost.domain.outbox.health.ResendDeadlines;
+import dev.bookpost.domain.outbox.resend.DeadRetention;
 import dev.bookpost.domain.outbox.resend.EmailOutline;
 import dev.bookpost.domain.outbox.resend.LossRepository;
 import dev.bookpost.domain.outbox.resend.LossStatus;
@@ -15,7 +16,6 @@ import dev.bookpost.domain.outbox.rules.RequeueRule;
 import dev.bookpost.domain.outbox.search.EmailQuery;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OperatorTransactions;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ public record LossQueries(OperatorTransactions transactions) {
     }
 
     /** Returns until when dead emails can be requeued, or nothing if there are too many to tell. */
-    public Map<DeadCause, ResendDeadlines> deadlinesOfDead(Duration retention) {
+    public Map<DeadCause, ResendDeadlines> deadlinesOfDead(DeadRetention retention) {
         return transactions.manage(repository -> {
             Instant now = repository.now();
             List<LossRepository.DeadEmail> dead = repository.losses().latestDead(Overview.MOST_COUNTED);
@@ -81,7 +81,7 @@ public record LossQueries(OperatorTransactions transactions) {
                     : dead.stream()
                             .collect(Collectors.toMap(
                                     email -> new DeadCause(email.reason(), email.isSetAside()),
-                                    email -> ResendDeadlines.of(email.deadline(retention), now),
+                                    email -> ResendDeadlines.of(retention.deadlineOf(email), now),
                                     ResendDeadlines::plus));
         });
     }

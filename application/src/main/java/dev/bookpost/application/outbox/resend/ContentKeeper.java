@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,14 +46,20 @@ public final class ContentKeeper {
 
     /** Takes locked emails in the state that they are about to be saved in. */
     public void keep(OutboxRepository outbox, List<Mail> emails) {
-        List<UUID> ids = emails.stream().filter(policy::mayKeep).map(Mail::id).toList();
+        emails.stream()
+                .filter(email -> policy.forEmail(email).mayKeep(email))
+                .collect(Collectors.groupingBy(policy::forEmail, Collectors.mapping(Mail::id, Collectors.toList())))
+                .forEach((periods, ids) -> keep(outbox, ids, periods));
+    }
+
+    private void keep(OutboxRepository outbox, List<UUID> ids, KeepPolicy periods) {
         long start = clock.getAsLong();
-        if (ids.isEmpty() || start - pausedUntil < 0) {
+        if (start - pausedUntil < 0) {
             return;
         }
         boolean isKept = false;
         try {
-            Optional<String> error = tryToKeep(outbox.resends(), ids);
+            Optional<String> error = tryToKeep(outbox.resends(), ids, periods);
             isKept = error.isEmpty();
             report(error);
         } finally { // a timeout can also end the whole transaction, which the dispatcher then repeats
@@ -64,9 +71,9 @@ public final class ContentKeeper {
     }
 
     /** A user who may insert but not delete must keep nothing, because neither erasure nor retention could remove it. */
-    private Optional<String> tryToKeep(ResendRepository store, List<UUID> ids) {
+    private Optional<String> tryToKeep(ResendRepository store, List<UUID> ids, KeepPolicy periods) {
         Optional<String> denied = state.get() == State.WORKING ? Optional.empty() : store.checkPrivileges();
-        return denied.or(() -> store.keep(ids, policy));
+        return denied.or(() -> store.keep(ids, periods));
     }
 
     private void report(Optional<String> error) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.domain.outbox.Backoff;
+import dev.bookpost.domain.outbox.resend.DeadRetention;
 import dev.bookpost.domain.outbox.rules.MailRules;
 import dev.bookpost.domain.outbox.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.rules.RetryPolicy;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param retryFor how long refused emails are retried, or null to count their attempts
  * @param dispatching applies to the whole process; {@link OutboxRuntime} divides it among the roles
  * @param publishers how many Kafka records are written at once
- * @param retention how long finished and dead emails are kept
+ * @param retention how long finished emails are kept
+ * @param isRetentionSet whether the user has chosen that period
  * @param keepContents how long finished emails keep their contents, or null if that is not set
  */
 @NullMarked
@@ -29,6 +31,7 @@ public record OutboxOptions(
         DispatcherSettings dispatching,
         int publishers,
         Duration retention,
+        boolean isRetentionSet,
         Duration bouncePoll,
         boolean keepsSubjects,
         @Nullable Duration keepContents,
@@ -36,10 +39,15 @@ public record OutboxOptions(
 
     public static final OutboxOptions DEFAULT = new Builder().build();
 
+    public DeadRetention deadRetention() {
+        return new DeadRetention(retention, isRetentionSet);
+    }
+
     /** Collects options. Each method throws {@link IllegalArgumentException} for an invalid value. */
     public static final class Builder {
 
         private static final int MAX_DAYS = 3_650;
+        private static final Duration DEFAULT_RETENTION = Duration.ofDays(30);
         private static final Duration MIN_LEASE = Duration.ofSeconds(5);
 
         private int connections = DispatcherSettings.DEFAULT.senders();
@@ -56,7 +64,7 @@ public record OutboxOptions(
         private Set<String> holdUncertain = RetryPolicy.DEFAULT.holdUncertain();
         private Duration checkPublicationAfter = MailRules.CHECK_PUBLICATION_AFTER;
         private @Nullable Integer publishers;
-        private Duration retention = Duration.ofDays(30);
+        private @Nullable Duration retention;
         private Duration bouncePoll = Duration.ofMinutes(1);
         private boolean keepsSubjects;
         private @Nullable Duration keepContents;
@@ -136,9 +144,9 @@ public record OutboxOptions(
             return this;
         }
 
-        /** Zero keeps nothing. */
-        public Builder retention(Duration value) {
-            retention = value.isZero() ? value : positive("retention", value);
+        /** Zero keeps nothing, and null is the default. */
+        public Builder retention(@Nullable Duration value) {
+            retention = value == null || value.isZero() ? value : positive("retention", value);
             return this;
         }
 
@@ -193,7 +201,8 @@ public record OutboxOptions(
                     retryFor,
                     dispatching,
                     requireNonNullElse(publishers, connections),
-                    retention,
+                    requireNonNullElse(retention, DEFAULT_RETENTION),
+                    retention != null,
                     bouncePoll,
                     keepsSubjects,
                     keepContents,

@@ -113,7 +113,7 @@ public final class OutboxRuntime implements AutoCloseable {
         health = new RuntimeHealth(store, work, clock);
         drain = new Drain(store, this::waitsOnlyForOthers, clock);
         KeepPolicy keeping = KeepPolicy.of(options.keepContents(), options.retention(), serviceKinds);
-        retention = new Retention(store, restores, keeping, options.retention());
+        retention = new Retention(store, restores, keeping, options.deadRetention());
         OutboxTransactions checked = new CheckedTransactions(store, restores);
         ContentKeeper keeper = new ContentKeeper(keeping, System::nanoTime);
         writes = new WriteWatch(checked, health::hasUnwrittenResults, clock);
@@ -341,7 +341,7 @@ public final class OutboxRuntime implements AutoCloseable {
         return new OwnProcess(
                 writes,
                 () -> new BounceSources(provider.get(), webhooks, hasMailbox),
-                () -> appliesRetention ? Optional.of(options.retention()) : Optional.empty(),
+                () -> appliesRetention ? Optional.of(options.deadRetention()) : Optional.empty(),
                 consoleConnections);
     }
 

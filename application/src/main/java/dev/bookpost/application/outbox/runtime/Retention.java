@@ -2,19 +2,19 @@ package dev.bookpost.application.outbox.runtime;
 
 import dev.bookpost.application.outbox.resend.KeptRetention;
 import dev.bookpost.application.outbox.restore.RestoreCheck;
+import dev.bookpost.domain.outbox.resend.DeadRetention;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.runtime.Batches;
 import dev.bookpost.domain.outbox.store.OutboxStore;
-import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Deletes the kept contents and the history of emails when their time has come.
  *
- * @param period how long the history of an email is kept
+ * @param dead its period is also how long the history of an email is kept
  */
 @NullMarked
-record Retention(OutboxStore store, RestoreCheck restores, KeepPolicy keeping, Duration period) {
+record Retention(OutboxStore store, RestoreCheck restores, KeepPolicy keeping, DeadRetention dead) {
 
     private static final int BATCH = 500;
 
@@ -22,9 +22,12 @@ record Retention(OutboxStore store, RestoreCheck restores, KeepPolicy keeping, D
     void apply(boolean sendsEmails) {
         restores.require();
         try {
-            new KeptRetention(store, keeping, period).run(sendsEmails);
+            new KeptRetention(store, keeping, dead.period()).run(sendsEmails);
         } finally {
-            Batches.repeatWhile(() -> store.applyRetention(period, BATCH) == BATCH);
+            Batches.repeatWhile(() -> (dead.appliesToAll()
+                            ? store.applyRetention(dead.period(), BATCH)
+                            : store.applyDefaultRetention(dead.period(), BATCH))
+                    == BATCH);
         }
     }
 }

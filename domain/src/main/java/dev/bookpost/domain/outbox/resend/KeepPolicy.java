@@ -19,17 +19,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param applicationPeriod for the emails that applications enqueue
  * @param servicePeriod for the booking service's own emails
+ * @param skippedPeriod replaces both for an email that is skipped for a suppression, because that was never sent
  * @param serviceKinds the service's kinds that may be kept. It is empty in any other host, which leaves those emails alone
  * @param isExplicit whether {@code keep-contents} is set. Only then do the periods also apply to what is already kept
  */
 @NullMarked
 public record KeepPolicy(
-        Duration applicationPeriod, Duration servicePeriod, Set<String> serviceKinds, boolean isExplicit) {
+        Duration applicationPeriod,
+        Duration servicePeriod,
+        Duration skippedPeriod,
+        Set<String> serviceKinds,
+        boolean isExplicit) {
 
     /** The size of the largest contents that are kept, in their stored form. */
     public static final int MAX_BYTES = 1024 * 1024;
 
-    public static final KeepPolicy NOTHING = new KeepPolicy(Duration.ZERO, Duration.ZERO, Set.of(), false);
+    public static final KeepPolicy NOTHING =
+            new KeepPolicy(Duration.ZERO, Duration.ZERO, Duration.ZERO, Set.of(), false);
 
     private static final Duration SERVICE_DEFAULT = Duration.ofDays(7);
 
@@ -39,8 +45,21 @@ public record KeepPolicy(
         return new KeepPolicy(
                 Collections.min(List.of(requireNonNullElse(option, Duration.ZERO), retention)),
                 Collections.min(List.of(servicePeriod, retention)),
+                option != null && option.isZero() ? Duration.ZERO : retention,
                 serviceKinds,
                 option != null);
+    }
+
+    /** Returns the policy whose two periods apply to this email. */
+    public KeepPolicy forEmail(Mail email) {
+        return email.progress().reason() == Reason.SUPPRESSED
+                ? new KeepPolicy(
+                        skippedPeriod,
+                        serviceKinds.isEmpty() ? Duration.ZERO : skippedPeriod,
+                        skippedPeriod,
+                        serviceKinds,
+                        isExplicit)
+                : this;
     }
 
     /** Whether to offer this email to the store. The store has the last word, because the contents may not be loaded here. */

@@ -3,7 +3,6 @@ package dev.bookpost.domain.outbox.resend;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.health.UndeliveredList;
 import dev.bookpost.domain.outbox.search.EmailQuery;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -34,14 +33,7 @@ public interface LossRepository {
             Reason reason,
             boolean isSetAside,
             Instant diedAt,
-            @Nullable Instant expiresAt) {
-
-        /** Returns when it expires or its retention ends, whichever comes first. */
-        public Instant deadline(Duration retention) {
-            Instant discardedAt = diedAt.plus(retention);
-            return expiresAt != null && expiresAt.isBefore(discardedAt) ? expiresAt : discardedAt;
-        }
-    }
+            @Nullable Instant expiresAt) {}
 
     /** Returns the status of those of the emails that exist. */
     Map<UUID, LossStatus> statusOf(Collection<UUID> ids);

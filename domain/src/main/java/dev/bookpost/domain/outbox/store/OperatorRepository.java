@@ -149,7 +149,8 @@ public interface OperatorRepository {
      * Deletes the record of mails that finished before the given time, and discards those that have been dead since
      * before it.
      *
+     * @param endsAllDead if false, only dead emails that are sensitive, have expired or were rolled back are discarded
      * @return about how many; at the limit there may be more
      */
-    int forget(Instant before, int limit);
+    int forget(Instant before, boolean endsAllDead, int limit);
 }

@@ -15,6 +15,7 @@ import dev.bookpost.domain.outbox.health.OutboxActivity;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
 import dev.bookpost.domain.outbox.health.ProviderStatuses;
 import dev.bookpost.domain.outbox.origins.QueueByOrigin;
+import dev.bookpost.domain.outbox.resend.DeadRetention;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -89,7 +90,12 @@ public interface OutboxStore extends OutboxTransactions, OperatorTransactions {
      * @return about how many emails that concerned; if it is the limit, there may be more
      */
     default int applyRetention(Duration retention, int limit) {
-        return manage(repository -> repository.forget(repository.now().minus(retention), limit));
+        return manage(repository -> repository.forget(repository.now().minus(retention), true, limit));
+    }
+
+    /** Like {@link #applyRetention}, but spares the dead emails that {@link DeadRetention} keeps by default. */
+    default int applyDefaultRetention(Duration retention, int limit) {
+        return manage(repository -> repository.forget(repository.now().minus(retention), false, limit));
     }
 
     /**

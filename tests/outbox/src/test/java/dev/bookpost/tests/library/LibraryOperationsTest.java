@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.outbox.JdbcMailOutbox;
@@ -74,7 +75,10 @@ class LibraryOperationsTest extends HostApplication {
         UUID discarded = commit(welcome("unwanted@mail.example"));
         outbox.discard(discarded);
         outbox.sendDue();
-        UUID suppressed = commit(welcome("gone@mail.example"));
+        UUID bounced = commit(welcome("bounced@mail.example"));
+        outbox.sendDue();
+        outbox.recordBounce(bounced, BounceType.HARD, "550 5.1.1 Unknown");
+        UUID suppressed = commit(welcome("bounced@mail.example"));
         UUID expired = commit(welcome(ANN).expiresAt(Instant.EPOCH));
         outbox.sendDue();
         String bounce = Reports.bounce(
@@ -91,6 +95,8 @@ class LibraryOperationsTest extends HostApplication {
                         tuple(OutboxEvent.Type.DISCARDED, discarded, Reason.OPERATOR),
                         tuple(OutboxEvent.Type.DISCARDED, suppressed, Reason.SUPPRESSED),
                         tuple(OutboxEvent.Type.EXPIRED, expired, null),
+                        tuple(OutboxEvent.Type.SENT, bounced, null),
+                        tuple(OutboxEvent.Type.BOUNCED, bounced, null),
                         tuple(OutboxEvent.Type.BOUNCED, sent, null));
     }
 

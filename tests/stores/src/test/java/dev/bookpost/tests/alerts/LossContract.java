@@ -66,7 +66,8 @@ public abstract class LossContract extends StoreFixture {
         List<String> alerts = new ArrayList<>();
         TestAlerts.of(database.store, alerts::add, InstantSource.system()).checkAtExit();
         return alerts.stream()
-                .map(text -> text.replaceFirst("Since .*? UTC, ", ""))
+                .map(text ->
+                        text.replaceFirst("Since .*? UTC, ", "").replaceFirst("(skipped.* until) .*? UTC", "$1 DATE"))
                 .toList();
     }
 
@@ -132,7 +133,8 @@ public abstract class LossContract extends StoreFixture {
 
         assertThat(reports())
                 .containsExactly(
-                        "10 emails were skipped (suppressed address). These losses were most of the emails at that time.");
+                        "10 emails were skipped (suppressed address). These losses were most of the emails at that time."
+                                + " Undelivered emails with kept contents can be resent until DATE.");
         assertThat(console.page("/")).contains("10 emails were skipped").doesNotContain("Sending normally");
         assertThat(console.page("/export?state=UNDELIVERED")).hasLineCount(21).doesNotContain(ANN);
     }
@@ -197,7 +199,8 @@ public abstract class LossContract extends StoreFixture {
         send(1, "orders");
 
         assertThat(reports())
-                .containsExactly("4 emails were skipped (suppressed address). One address has lost at least 5 emails.");
+                .containsExactly("4 emails were skipped (suppressed address). One address has lost at least 5 emails."
+                        + " Undelivered emails with kept contents can be resent until DATE.");
         assertThat(console.page("/")).contains("some emails were lost");
     }
 
@@ -207,7 +210,9 @@ public abstract class LossContract extends StoreFixture {
         database.passTime(Duration.ofHours(25));
         IntStream.range(0, 6).forEach(number -> send(1, "typo"));
 
-        assertThat(reports()).containsExactly("6 emails were skipped (suppressed address).");
+        assertThat(reports())
+                .containsExactly("6 emails were skipped (suppressed address)."
+                        + " Undelivered emails with kept contents can be resent until DATE.");
         assertThat(console.page("/")).contains("Sending normally");
     }
 
@@ -291,7 +296,7 @@ public abstract class LossContract extends StoreFixture {
 
         IntStream.range(0, 4)
                 .forEach(number -> dead(
-                        welcome("typo" + number % addresses + "@mail.example").retryRefusedAddress(),
+                        welcome("typo" + number % addresses + "@mail.example"),
                         Reason.NO_SUCH_ADDRESS,
                         "550 5.1.1 Unknown"));
 

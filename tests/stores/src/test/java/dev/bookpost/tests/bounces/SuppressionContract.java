@@ -46,18 +46,15 @@ public abstract class SuppressionContract extends ErasureContract {
     }
 
     @Test
-    void an_address_that_was_only_refused_is_tried_when_asked_and_acceptance_lifts_its_suppression() {
+    void an_address_that_was_only_refused_is_tried_again_and_acceptance_lifts_its_suppression() {
         dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
-        UUID usual = commit(welcome(ANN).text("\"envelope\": {\"retriesRefused\": true}"));
-        assertThat(outbox.sendDue()).isZero();
-        assertThat(status(usual).reason()).isEqualTo(Reason.SUPPRESSED);
-        dead(welcome(ANN).retryRefusedAddress(), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Still unknown");
-
-        commit(welcome(ANN).retryRefusedAddress());
-        assertThat(outbox.sendDue()).isOne();
+        dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Still unknown");
+        assertThat(outbox.suppressions(null, 10).items()).hasSize(1);
 
         commit(welcome(ANN));
+
         assertThat(outbox.sendDue()).isOne();
+        assertThat(outbox.suppressions(null, 10).items()).isEmpty();
     }
 
     @ParameterizedTest
@@ -70,10 +67,10 @@ public abstract class SuppressionContract extends ErasureContract {
             dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, new Reply(422, "Inactive recipient"));
         }
         dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
-        UUID inFlight = commit(welcome(ANN).retryRefusedAddress());
+        UUID inFlight = commit(welcome(ANN));
         end(inFlight, OutboxContract.ended(MailState.SENT, null), new Reply(250, "OK"));
 
-        UUID asked = commit(welcome(ANN).retryRefusedAddress());
+        UUID asked = commit(welcome(ANN));
 
         assertThat(outbox.sendDue()).isZero();
         assertThat(status(asked).reason()).isEqualTo(Reason.SUPPRESSED);

@@ -105,10 +105,10 @@ public abstract class CaptureContract extends StoreFixture {
     void a_capture_does_not_lift_a_suppression() {
         dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
 
-        UUID id = capture(welcome(ANN).retryRefusedAddress());
+        UUID id = capture(welcome(ANN));
 
         assertThat(captured()).map(CapturedEmail::id).containsExactly(id);
-        assertThat(status(capture(welcome(ANN))).reason()).isEqualTo(Reason.SUPPRESSED);
+        assertThat(outbox.suppressions(null, 10).items()).hasSize(1);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.bookpost.tests.operations;
 
 import dev.bookpost.tests.alerts.LossContract;
 import dev.bookpost.tests.jdbc.H2Database;
+import dev.bookpost.tests.resend.NeverSentContract;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
@@ -43,6 +44,14 @@ class OperationsOnH2Test {
 
     @Nested
     class Provisional extends ProvisionalContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class NeverSent extends NeverSentContract {
         @Override
         protected String createDatabase() {
             return H2Database.inMemory();

@@ -2,6 +2,7 @@ package dev.bookpost.tests.operations;
 
 import dev.bookpost.tests.alerts.LossContract;
 import dev.bookpost.tests.jdbc.MysqlServer;
+import dev.bookpost.tests.resend.NeverSentContract;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
@@ -53,6 +54,14 @@ abstract class OperationsOnMysqlServers {
 
     @Nested
     class Provisional extends ProvisionalContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class NeverSent extends NeverSentContract {
         @Override
         protected String createDatabase() {
             return server().createDatabase();

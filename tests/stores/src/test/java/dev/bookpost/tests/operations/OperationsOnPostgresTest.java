@@ -2,6 +2,7 @@ package dev.bookpost.tests.operations;
 
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.alerts.LossContract;
+import dev.bookpost.tests.resend.NeverSentContract;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
@@ -55,6 +56,14 @@ class OperationsOnPostgresTest {
         @Override
         protected String createDatabase() {
             return TestDatabase.createEmpty("provisional_contract");
+        }
+    }
+
+    @Nested
+    class NeverSent extends NeverSentContract {
+        @Override
+        protected String createDatabase() {
+            return TestDatabase.createEmpty("never_sent_contract");
         }
     }
 

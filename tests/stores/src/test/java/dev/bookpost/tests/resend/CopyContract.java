@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +80,7 @@ abstract class CopyContract extends KeepingPrivilegesContract {
         assertThat(sent()).containsExactly(MessageComposer.read(first));
         assertThat(second.trackingId()).isNotNull().isNotEqualTo(first.trackingId());
         assertThat(second.expiresAt()).isEqualTo(first.expiresAt());
-        assertThat(Payloads.envelopeOf(second)).isEqualTo(Envelope.EMPTY);
+        assertThat(Payloads.envelopeOf(second)).isEqualTo(new Envelope(null, null, false, true, false, null, Map.of()));
         assertThat(status(copy))
                 .usingRecursiveComparison()
                 .comparingOnlyFields("kind", "reference", "referenceText", "group", "recipient", "locale")
@@ -177,7 +178,7 @@ abstract class CopyContract extends KeepingPrivilegesContract {
 
     @Test
     void a_dead_email_says_that_the_newer_one_was_skipped() {
-        UUID receipt = dead(inGroup("receipt"), Reason.NO_SUCH_ADDRESS, "550 5.1.1");
+        UUID receipt = dead(inGroup("receipt"), Reason.NO_SUCH_ADDRESS, new Reply(422, "Inactive recipient"));
         UUID skipped = send(inGroup("shipped"));
         assertRefused(receipt, Outcome.SUPPRESSED);
 

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
@@ -75,7 +76,7 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
     @ParameterizedTest
     @ValueSource(strings = {"", "select, update, delete", "select, insert, update"})
     void emails_are_sent_once_and_the_log_says_why_nothing_is_kept(String privileges) {
-        dead(welcome(BOB), Reason.NO_SUCH_ADDRESS, "550 5.1.1");
+        dead(welcome(BOB), Reason.NO_SUCH_ADDRESS, new Reply(422, "Inactive recipient"));
         try (LogRecorder log = new LogRecorder(ContentKeeper.class.getName())) {
             withPrivileges(privileges, WEEK, () -> {
                 UUID skipped = commit(welcome(BOB).group("order"));

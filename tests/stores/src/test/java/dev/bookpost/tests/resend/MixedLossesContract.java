@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.resend.KeptRetention;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.outbox.OutgoingEmail;
@@ -155,7 +156,7 @@ public abstract class MixedLossesContract extends LargeIncidentContract {
     /** An address is suppressed while its queued emails and copies come up. */
     private void skipSome() {
         String recipient = pick(PEOPLE).orElseThrow();
-        outbox.discard(dead(welcome(recipient), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown"));
+        outbox.discard(dead(welcome(recipient), Reason.NO_SUCH_ADDRESS, new Reply(422, "Inactive recipient")));
         add(recipient, null);
         for (Email email : model.all(each -> each.fate == Fate.QUEUED && each.recipient.equals(recipient))) {
             email.fate = Fate.UNDELIVERED;

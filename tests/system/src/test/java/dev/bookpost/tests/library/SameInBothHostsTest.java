@@ -118,6 +118,8 @@ class SameInBothHostsTest {
             }
             connection.commit();
         }
+        // Without its envelope, an email is skipped after a refusal, like one from the SQL function.
+        database.execute("update original.email_outbox set payload = payload - 'envelope' where group_key = 'gone'");
     }
 
     private Host startService(String schema, int smtpPort, URI webhook) throws IOException {
@@ -168,7 +170,7 @@ class SameInBothHostsTest {
                         aboutOurEmails(log),
                         metrics(host),
                         webhook.requests.stream()
-                                .map(alert -> alert.replaceFirst("Since .* UTC", ""))
+                                .map(alert -> alert.replaceFirst("(Since|until) .*? UTC", ""))
                                 .toList());
             } finally {
                 host.stop().run();

@@ -123,8 +123,16 @@ public record LossTasks(Visit visit, Overviews.Figures figures) {
         if (deadlines.emails() == 0) {
             return visit.text("console.deadline.over." + task.tab());
         }
+        if (deadlines.first().equals(Instant.MAX)) {
+            return visit.text(
+                    deadlines.emails() < task.emails() ? "console.deadline.none.some" : "console.deadline.none",
+                    deadlines.emails());
+        }
         String key = deadlines.emails() < task.emails() ? "console.deadline.some" : "console.deadline";
         String text = visit.text(key, visit.words().dateAndClock(deadlines.first()), deadlines.emails());
+        if (deadlines.last().equals(Instant.MAX)) {
+            return text + " " + visit.text("console.deadline.last.none");
+        }
         return Duration.between(deadlines.first(), deadlines.last()).toHours() == 0
                 ? text
                 : text + " " + visit.text("console.deadline.last", visit.words().dateAndClock(deadlines.last()));

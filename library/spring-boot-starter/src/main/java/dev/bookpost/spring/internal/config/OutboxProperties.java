@@ -26,7 +26,8 @@ import org.springframework.util.StringUtils;
  * @param retryDelay Delay after a failed attempt.
  * @param lease Time after which another process takes over from one that crashed.
  * @param pollInterval How often to look for due emails.
- * @param retention How long history, deduplication keys and dead emails are kept.
+ * @param retention How long history and deduplication keys are kept. Dead emails stay longer,
+ *     unless they are sensitive or you set this.
  * @param keepContents How long a sent email can be read and resent, up to the retention period. By default, an
  *     application's emails are not kept, and the booking service's are kept for seven days. Zero keeps nothing, and
  *     deletes what is kept.

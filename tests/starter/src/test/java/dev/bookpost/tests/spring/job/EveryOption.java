@@ -40,7 +40,6 @@ public class EveryOption {
                 .dedupKey(fileName)
                 .dueAt(Instant.EPOCH)
                 .expiresAt(Instant.now().plus(Duration.ofDays(1)))
-                .bulk()
-                .retryRefusedAddress();
+                .bulk();
     }
 }
