@@ -198,7 +198,7 @@ record CallerWrites(DSLContext db, Origin origin, @Nullable String subject) {
                 .set(EMAIL.EXPIRES_AT, message.expiresAt())
                 .set(EMAIL.STATE, MailState.PENDING.name())
                 .set(EMAIL.LOG, "[]")
-                .set(EMAIL.ORIGIN, origin.id())
+                .set(origin.equals(Origin.UNMARKED) ? Map.of() : Map.of(EMAIL.ORIGIN, origin.id()))
                 .set(subject == null ? Map.of() : Map.of(EMAIL.SUBJECT, subject)) // the column may not be migrated yet
                 .execute();
     }

@@ -2,14 +2,18 @@ package dev.bookpost.tests.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.outbox.runtime.Running;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.outbox.KafkaTransport;
+import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.store.StoreFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,6 +58,35 @@ public abstract class KafkaContract extends StoreFixture {
             outbox.close();
         }
         assertThat(sent()).hasSize(3).last().returns("x".repeat(50_000), MessageContent::text);
+    }
+
+    @Test
+    void the_emails_of_every_kafka_mode_stay_away_from_an_application_that_sends_directly(@TempDir Path folder)
+            throws IOException {
+        FakeGateway direct = new FakeGateway();
+        try (TestKafka broker = TestKafka.start(folder);
+                Running processes = new Running()) {
+            Map<String, String> client = Map.of("bootstrap.servers", broker.address(), "group.id", "shop");
+            processes.add(MailOutbox.builder(database.pool)
+                    .sendsFor("blog")
+                    .gateway(direct)
+                    .open());
+            List<UUID> ids = new ArrayList<>();
+            for (KafkaTransport.Mode mode : KafkaTransport.Mode.values()) {
+                outbox = processes.add(MailOutbox.builder(database.pool)
+                        .sendsFor(mode.name())
+                        .gateway(gateway)
+                        .kafka(new KafkaTransport("emails", client, mode))
+                        .open());
+                ids.add(commit(welcome(ANN)));
+            }
+
+            Eventually.within(
+                    Duration.ofMinutes(2),
+                    () -> ids.stream().allMatch(id -> status(id).state() == MailState.SENT));
+        }
+        assertThat(direct.given()).isEmpty();
+        assertThat(sent()).hasSize(3);
     }
 
     /** Throws one error on each thread of a Kafka client that registers a metric, as it does when it connects. */

@@ -316,7 +316,7 @@ public abstract class OriginContract extends StoreFixture {
 
         assertThat(console.page("/"))
                 .contains(
-                        "Some emails have no sender",
+                        "Some emails have no running sender",
                         "&lt;b&gt;blog",
                         "127.0.0.1:" + server.port(),
                         "/hand-over?from=" + origin.id())
