@@ -51,7 +51,7 @@ public final class PropertyCheck {
         }
     }
 
-    /** Takes the name below {@code bookpost.outbox}. Only a misspelled allow-list is an error, because 0.4 ignored the rest. */
+    /** Takes the name below {@code bookpost.outbox}. Of the unknown names, only a misspelled allow-list is an error. */
     public void check(String name, String value) {
         String key = canonical(name);
         if (key.equals("asyncaftercommit") && Switch.parse(value).orElse(false)) {
@@ -63,12 +63,10 @@ public final class PropertyCheck {
         if (key.startsWith("console") && !types.containsKey(key)) { // other applications load none of its classes
             addComponents("console", ConsoleProperties.class);
         }
-        if (types.get(key) == Duration.class && value.matches("0*[1-9]\\d*")) {
-            log.warn(
-                    "bookpost.outbox.{}={} has no unit, so it means milliseconds. Add one, as in {}s",
-                    name,
-                    value,
-                    value);
+        if (types.get(key) == Duration.class && value.strip().matches("[+-]?0*[1-9]\\d*")) {
+            throw new OutboxSetupException(
+                    "bookpost.outbox." + name + "=" + value + " has no unit, so it would mean milliseconds.",
+                    "Add a unit, such as ms, s, m, h or d.");
         } else if (!isKnown(key) && key.startsWith("allow")) {
             throw new OutboxSetupException(
                     "bookpost.outbox." + name + " is not a property, so emails would be sent to everyone.",

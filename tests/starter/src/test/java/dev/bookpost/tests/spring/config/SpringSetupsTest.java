@@ -301,11 +301,11 @@ class SpringSetupsTest {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void unknown_properties_and_durations_without_a_unit_are_logged(CapturedOutput output) {
+    void unknown_properties_are_logged(CapturedOutput output) {
         on(h2()).withConfiguration(STARTER)
                 .withPropertyValues(Stream.of(
                                 "retry-dely=secret",
-                                "retryDelay=60",
+                                "retryDelay=60s",
                                 "lease=2m",
                                 "shutdown-wait=0",
                                 "dispatch=false",
@@ -319,11 +319,24 @@ class SpringSetupsTest {
                 .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(output.getAll().lines().filter(line -> line.contains("PropertyCheck")))
-                .satisfiesExactlyInAnyOrder(
-                        line -> assertThat(line)
-                                .contains("retry-dely is not a property")
-                                .doesNotContain("secret"),
-                        line -> assertThat(line).contains("=60 has no unit"));
+                .satisfiesExactlyInAnyOrder(line -> assertThat(line)
+                        .contains("retry-dely is not a property")
+                        .doesNotContain("secret"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "retention=30",
+                "retryDelay=+60",
+                "keep-contents=007",
+                "kafka.republish-after=5",
+                "bounce-mailbox.poll-interval=60"
+            })
+    void a_duration_without_a_unit_stops_the_start(String property) {
+        on(h2()).withConfiguration(STARTER)
+                .withPropertyValues("bookpost.outbox." + property)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("has no unit"));
     }
 
     /** Like a JNDI lookup, whose type is unknown until it has been created. */
