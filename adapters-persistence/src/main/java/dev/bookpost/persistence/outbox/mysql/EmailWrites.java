@@ -98,9 +98,16 @@ record EmailWrites(DSLContext db) {
                 .setNull(EMAIL.CONTENT_ID);
     }
 
+    /**
+     * Starts every statement that changes a state. Assigning DEFAULT changes nothing while the two columns are generated. It keeps them
+     * right once a later migration has made them plain columns with the same expressions as defaults, which MariaDB's dump tool needs
+     * on MySQL. They come after the state, because MySQL assigns from left to right.
+     */
     static UpdateSetMoreStep<?> enter(DSLContext db, MailState state, @Nullable Reason reason) {
         return db.update(Sql.byKey(db, EMAIL))
                 .set(EMAIL.STATE, state.name())
+                .set(EMAIL.LANE, DSL.defaultValue(EMAIL.LANE))
+                .set(EMAIL.HOLDS_GROUP, DSL.defaultValue(EMAIL.HOLDS_GROUP))
                 .set(EMAIL.REASON, reason == null ? null : reason.name());
     }
 
