@@ -12,7 +12,9 @@ public record ProvisionalOutbox(JdbcMailOutbox outbox) {
 
     /** Stores the email with its key pending. The caller must {@linkplain ProvisionalEmails#postpone postpone} it before it commits. */
     public ProvisionalMessage enqueue(Connection connection, OutgoingEmail email) throws SQLException {
-        return outbox.firstEnqueue.run(() -> outbox.writer.enqueueProvisional(connection, email));
+        ProvisionalMessage message = outbox.firstEnqueue.run(() -> outbox.writer.enqueueProvisional(connection, email));
+        message.ids().forEach(outbox.runtime::onEnqueue);
+        return message;
     }
 
     public ProvisionalEmails emails() {
