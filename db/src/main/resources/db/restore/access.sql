@@ -13,3 +13,5 @@ where purpose in ('RESET', 'CONFIRM')
   and not exists ( -- A booking email is enqueued in the transaction that creates its link.
       select from email_outbox email
       where email.recipient = token.about and email.enqueued_at = token.created_at);
+
+update outbox_control set must_end_access = false;

@@ -26,12 +26,14 @@ final class ServiceRestores {
             return check;
         }
         boolean hasStudio = database.schema() == null;
-        RestoreCheck check = new RestoreCheck(
-                store,
-                hasStudio
-                        ? new StudioRestoreTransactions(database, scripts("studio"), scripts("access", "pause"))
-                        : new StudioRestoreTransactions(database, List.of(), scripts("access")));
+        StudioRestoreTransactions recording = hasStudio
+                ? new StudioRestoreTransactions(database, scripts("studio"), scripts("access", "pause"))
+                : new StudioRestoreTransactions(database, List.of(), scripts("access"));
+        RestoreCheck check = new RestoreCheck(store, recording);
         check.require();
+        if (!hasStudio) {
+            recording.catchUp(); // the application may have started first
+        }
         return check;
     }
 

@@ -1,5 +1,7 @@
 package dev.bookpost.persistence.studio;
 
+import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
+
 import dev.bookpost.domain.outbox.restore.DetectedRestore;
 import dev.bookpost.domain.outbox.restore.RestoreRepository;
 import dev.bookpost.domain.outbox.restore.RestoreTransactions;
@@ -8,6 +10,7 @@ import dev.bookpost.persistence.outbox.postgres.JooqOperatorRepository;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,6 +23,21 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record StudioRestoreTransactions(Database database, List<String> afterAny, List<String> afterMarked)
         implements RestoreTransactions {
+
+    /** Runs the scripts for a marked restore if a process without them has recorded one since they last ran. */
+    public void catchUp() {
+        JdbcTransactions.withCustomPlans(database.dataSource(), database.schema())
+                .call(db -> {
+                    boolean isPending = db.fetchExists(DSL.selectOne()
+                            .from(OUTBOX_CONTROL)
+                            .where(OUTBOX_CONTROL.MUST_END_ACCESS)
+                            .forUpdate());
+                    if (isPending) {
+                        afterMarked.forEach(db::execute);
+                    }
+                    return isPending;
+                });
+    }
 
     @Override
     public Optional<DetectedRestore> call(Function<RestoreRepository, Optional<DetectedRestore>> work) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum MigrationFolder {
-    POSTGRESQL("db/outbox", 24),
+    POSTGRESQL("db/outbox", 25),
     MYSQL("db/mysql/outbox", 15),
     H2("db/h2/outbox", 15);
 

@@ -2,16 +2,20 @@ package dev.bookpost.tests.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.alerts.RestoreAlert;
+import dev.bookpost.application.outbox.restore.RestoreCheck;
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
+import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.jdbc.Sql;
 import java.nio.file.Path;
@@ -24,6 +28,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One database is restored twice: with {@code bookpost restore}, and as a copy on which the runbook's statement is run. */
 @Tag("slow")
@@ -96,8 +102,9 @@ class SameAfterEveryRestoreTest {
         }
     }
 
-    @Test
-    void the_sessions_of_an_applications_console_end_too_but_sending_goes_on() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_sessions_of_an_applications_console_end_too_but_sending_goes_on(boolean applicationStartsFirst) {
         Sql database = Sql.emptyDatabase();
         Consumer<Settings> forApplication = settings -> settings.outboxSchema = "bookpost";
         String session;
@@ -106,11 +113,20 @@ class SameAfterEveryRestoreTest {
             assertThat(status(service, session)).isEqualTo(200);
         }
         database.execute("update bookpost.outbox_control set restored = true");
+        if (applicationStartsFirst) {
+            try (HikariDataSource pool = TestDatabase.pool(database.url())) {
+                RestoreCheck.of(new JooqOutboxStore(pool, "bookpost")).require();
+            }
+        }
 
         try (Bookpost service = start(database, forApplication)) {
             assertThat(status(service, session)).isEqualTo(401);
             assertThat(database.count("bookpost.outbox_control where paused_since is null"))
                     .isOne();
+            session = signIn(service);
+        }
+        try (Bookpost service = start(database, forApplication)) {
+            assertThat(status(service, session)).isEqualTo(200);
         }
     }
 
