@@ -15,7 +15,8 @@ public final class JobExit {
      * due. That ends once the process has been told to stop.
      */
     public static void drain(JdbcMailOutbox outbox, Duration timeout) {
-        outbox.drain(outbox.runtime.health().awaitOwnEmails(timeout, JobExit::hasSignal));
+        outbox.provisional.flush(); // an email whose caller has just committed must count as due
+        outbox.drain(outbox.runtime.awaitOwnEmails(timeout, JobExit::hasSignal));
     }
 
     /** Java has no supported way to ask. It handles a signal on a thread such as "SIGTERM handler", which lasts until the exit. */

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -295,6 +296,16 @@ public final class OutboxRuntime implements AutoCloseable {
                     health.isRunning(),
                     () -> Optional.ofNullable(floodAlert).ifPresent(FloodAlert::check));
         }
+    }
+
+    /**
+     * Waits for the due emails that this process has enqueued, until none is accepted for the given time or it must stop. Returns what
+     * is left of that time.
+     */
+    public Duration awaitOwnEmails(Duration patience, BooleanSupplier mustStop) {
+        return health.isRunning() && work.hasWork()
+                ? work.ownEmails().await(patience, mustStop, drain, clock)
+                : patience;
     }
 
     private boolean waitsOnlyForOthers() {

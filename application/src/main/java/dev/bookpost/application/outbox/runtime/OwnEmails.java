@@ -58,9 +58,8 @@ final class OwnEmails {
     }
 
     /** Waits until these emails are sent, or no email has been accepted for the given time. Returns what is left of that time. */
-    Duration await(Duration patience, BooleanSupplier mustStop, InstantSource clock) {
+    Duration await(Duration patience, BooleanSupplier mustStop, Drain drain, InstantSource clock) {
         long start = System.nanoTime();
-        Drain drain = new Drain(store, () -> false, clock); // its own emails are of its origin
         try {
             while (!mustStop.getAsBoolean()
                     && left(patience, start).isPositive()

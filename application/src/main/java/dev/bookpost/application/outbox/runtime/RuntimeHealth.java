@@ -6,13 +6,11 @@ import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.runtime.BackgroundRead;
 import dev.bookpost.domain.outbox.store.OutboxStore;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,14 +54,6 @@ public final class RuntimeHealth {
 
     void watch(List<Dispatcher> started) {
         dispatchers = started;
-    }
-
-    /**
-     * Waits for the due emails that this process has enqueued, until none is accepted for the given time or it must stop. Returns what
-     * is left of that time.
-     */
-    public Duration awaitOwnEmails(Duration patience, BooleanSupplier mustStop) {
-        return isRunning() && work.hasWork() ? work.ownEmails().await(patience, mustStop, clock) : patience;
     }
 
     void stopWatching() {
