@@ -34,6 +34,7 @@ final class HandOverOptions {
         HandOvers.Choice choice = found.get();
         System.out.printf(
                 "from  %s%nto    %s%n", choice.from().description(), choice.to().description());
+        choice.risk().ifPresent(risk -> System.out.println(risk.warning()));
         return confirmation.isGiven("Hand over", choice.from().emails())
                 ? "%,d emails were handed over.".formatted(handOvers.apply(choice))
                 : "%,d emails would be handed over.".formatted(choice.from().emails());

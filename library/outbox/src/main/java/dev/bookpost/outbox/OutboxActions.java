@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.capture.MailPreview;
+import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.resend.ResendRefusedException;
 import dev.bookpost.domain.outbox.store.OperatorRepository.DeadFilter;
 import dev.bookpost.wiring.outbox.EmailPreviews;
@@ -152,14 +153,26 @@ public final class OutboxActions {
      *
      * @param origin the id of one of {@link JdbcMailOutbox#waitingOrigins}, or null for the only one
      * @return how many queued emails it has moved, which is zero if none wait for that origin
-     * @throws IllegalStateException if no running process can send, or there are several origins or senders to choose from
+     * @throws IllegalStateException if no running process can send, if there are several origins or senders to choose from, or if
+     *     another process would get the emails and treat them differently, for example by capturing them
      */
     public int handOver(@Nullable String origin) {
         HandOvers handOvers = outbox.operationsOf(operator).handOvers();
+        Origin own = outbox.database.origin().get();
         return wakingUp(OutboxStoreException.translating(() -> handOvers
-                .choose(origin, null, outbox.database.origin().get())
-                .map(handOvers::apply)
+                .choose(origin, null, own)
+                .map(choice -> handOvers.apply(requireSafe(choice, own)))
                 .orElse(0)));
+    }
+
+    /** The caller knows its own settings, but not those of whichever other process is running. */
+    private static HandOvers.Choice requireSafe(HandOvers.Choice choice, Origin own) {
+        choice.risk().filter(any -> !choice.to().origin().equals(own)).ifPresent(risk -> {
+            throw new IllegalStateException(
+                    "The only running sender is " + choice.to().description() + ". " + risk.warning()
+                            + " If you want that, hand them over in that process, or in the console.");
+        });
+        return choice;
     }
 
     /** A change can make emails due, even a discard: the next email of its group no longer waits. */

@@ -105,6 +105,17 @@ class WaysOutTest {
     }
 
     @Test
+    void a_consumer_on_a_laptop_recovers_no_email_of_production() {
+        Origin production = kafka("shop", "kafka.example:9092", "emails");
+        Origin capturing = origin("shop", WaysOut.ofKafka("dev.example:9092", "emails", CaptureMode.ALL));
+        OriginRule rule = new OriginRule(List.of(), Set.of(production));
+
+        assertThat(rule.allows(new Claimant(capturing, true), production)).isFalse();
+        assertThat(rule.allows(new Claimant(kafka("shop", "localhost:9092", "emails"), true), production))
+                .isFalse();
+    }
+
+    @Test
     void the_program_matches_every_application_and_a_schema_tells_two_apart() {
         WayOut old = of("smtp://old.example");
         WayOut current = of("smtp://new.example");

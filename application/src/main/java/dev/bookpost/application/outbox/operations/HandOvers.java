@@ -22,7 +22,35 @@ public record HandOvers(Operations operations) {
      * @param from whose emails it moves
      * @param to who gets them
      */
-    public record Choice(WaitingOrigin from, QueueByOrigin.Sender to) {}
+    public record Choice(WaitingOrigin from, QueueByOrigin.Sender to) {
+
+        /** Returns what the operator should know before she confirms it, if anything. */
+        public Optional<Risk> risk() {
+            Origin old = new Origin(from.id());
+            if (to.origin().isTrial() != old.isTrial()) {
+                return Optional.of(old.isTrial() ? Risk.DELIVERED : Risk.CAPTURED);
+            }
+            return to.origin().isLocal() && !old.isLocal() ? Optional.of(Risk.LOCAL_SERVER) : Optional.empty();
+        }
+    }
+
+    /** What a hand-over may do that the emails' own setup would not have. */
+    public enum Risk {
+        DELIVERED("These emails come from a process that captures, and the sender delivers them to their recipients."),
+        CAPTURED("The sender captures emails, so their recipients may never get them."),
+        LOCAL_SERVER("The sender's mail server is on its own machine, and may be a test server.");
+
+        private final String warning;
+
+        Risk(String warning) {
+            this.warning = warning;
+        }
+
+        /** Returns it in English, for commands and exceptions. */
+        public String warning() {
+            return warning;
+        }
+    }
 
     /** Returns which emails wait, and who could send them. */
     public QueueByOrigin queue() {
@@ -32,11 +60,11 @@ public record HandOvers(Operations operations) {
     /**
      * Chooses a hand-over by the ids of two origins. Either can be null if there is only one to choose from.
      *
-     * @param preferred gets the emails if it is among several senders, and {@code to} is null
+     * @param own the caller's origin. If it is running, it gets the emails of any other origin, even while its mail server is failing
      * @return nothing if no emails wait for that origin
      * @throws IllegalStateException if no sender can take them, or the choice is not clear. The message lists the choices
      */
-    public Optional<Choice> choose(@Nullable String from, @Nullable String to, Origin preferred) {
+    public Optional<Choice> choose(@Nullable String from, @Nullable String to, Origin own) {
         QueueByOrigin queue = queue();
         List<WaitingOrigin> origins = queue.waiting().stream()
                 .filter(origin -> from == null || origin.id().equals(from))
@@ -49,17 +77,20 @@ public record HandOvers(Operations operations) {
         }
         return origins.stream()
                 .findFirst()
-                .map(origin -> new Choice(origin, chooseSender(queue.senders(), to, preferred)));
+                .map(origin -> new Choice(
+                        origin,
+                        queue.claimer(own)
+                                .filter(sender -> !own.id().equals(origin.id()))
+                                .orElseGet(() -> chooseSender(queue.senders(), to))));
     }
 
-    private static QueueByOrigin.Sender chooseSender(
-            List<QueueByOrigin.Sender> senders, @Nullable String to, Origin preferred) {
+    private static QueueByOrigin.Sender chooseSender(List<QueueByOrigin.Sender> senders, @Nullable String to) {
         if (senders.isEmpty()) {
             throw new IllegalStateException("No running process can send emails. Start the one that should send them.");
         }
-        Origin wanted = to == null ? preferred : new Origin(to);
         return senders.stream()
-                .filter(sender -> sender.origin().equals(wanted) || (to == null && senders.size() == 1))
+                .filter(sender ->
+                        to == null ? senders.size() == 1 : sender.origin().id().equals(to))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("Choose one of the running senders by its id:"
                         + senders.stream()

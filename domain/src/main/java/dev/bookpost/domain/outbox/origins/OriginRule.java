@@ -30,10 +30,19 @@ public record OriginRule(List<RunningSender> running, Set<Origin> proven) {
 
     /** Whether a dispatcher may claim the emails of an origin. For a Kafka consumer, it is about emails whose lease has expired. */
     public boolean allows(Claimant claimant, Origin email) {
-        boolean wasPublished =
-                email.isTopic() || claimers().filter(Origin::isTopic).anyMatch(publisher -> mayClaim(publisher, email));
-        // A publisher leaves abandoned emails to the consumers, whose settings may name the brokers differently.
-        return mayClaim(claimant.origin(), email) || (claimant.isConsumer() && wasPublished);
+        return mayClaim(claimant.origin(), email) || (claimant.isConsumer() && mayRecover(claimant.origin(), email));
+    }
+
+    /** A publisher leaves abandoned emails to the consumers, whose settings may name the same brokers differently. */
+    private boolean mayRecover(Origin consumer, Origin email) {
+        return Stream.concat(Stream.of(email), claimers().filter(publisher -> mayClaim(publisher, email)))
+                .filter(Origin::isTopic)
+                .anyMatch(topic -> consumer.hasSameServer(topic)
+                        || (consumer.isTrial() == topic.isTrial() && !wouldSwallow(consumer, topic)));
+    }
+
+    private boolean wouldSwallow(Origin process, Origin email) {
+        return process.isLocal() && proven.stream().anyMatch(email::hasSameServer);
     }
 
     /** Whether a process may claim the emails of an origin, whoever else is running. */
@@ -59,8 +68,7 @@ public record OriginRule(List<RunningSender> running, Set<Origin> proven) {
                 || claimers().anyMatch(email::equals)) {
             return false;
         }
-        boolean wouldSwallow = process.isLocal() && proven.stream().anyMatch(email::hasSameServer);
-        return (process.hasSameApplication(email) && !wouldSwallow) || process.hasSameAccount(email);
+        return (process.hasSameApplication(email) && !wouldSwallow(process, email)) || process.hasSameAccount(email);
     }
 
     private Stream<Origin> claimers() {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -80,6 +81,15 @@ public final class QueueByOrigin {
     /** Whether some emails have been due for this long, and all of those have nobody to claim them. */
     public boolean explainsWaitOf(Duration time) {
         return !unclaimedFor(time).isEmpty() && longestWaitOfClaimed.compareTo(time) <= 0;
+    }
+
+    /** Returns this origin if a process of it is running and claims emails, whether or not it can send them at the moment. */
+    public Optional<Sender> claimer(Origin origin) {
+        return claimers()
+                .map(RunningSender::origin)
+                .filter(origin::equals)
+                .findAny()
+                .map(any -> new Sender(origin, describe(origin)));
     }
 
     /** Returns the origins of the running processes that claim emails and can send them, real ones first. */

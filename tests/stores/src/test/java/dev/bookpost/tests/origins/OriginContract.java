@@ -289,6 +289,21 @@ public abstract class OriginContract extends StoreFixture {
     }
 
     @Test
+    void a_hand_over_never_chooses_a_capturing_laptop_by_itself() {
+        UUID id = commit(build("blog other-local"), welcome(ANN));
+        start("shop capture");
+        assertThatIllegalStateException().isThrownBy(outbox::handOver).withMessageContaining("captures emails");
+        server.answer("GREETING", "421 4.3.2 Service not available");
+        JdbcMailOutbox failing = start("shop local");
+        UUID own = commit(failing, welcome(ANN));
+        Eventually.until(() -> !outbox.stats().relay().state().isUp());
+
+        assertThat(failing.handOver()).isOne();
+
+        assertThat(database.originOf(id)).isEqualTo(database.originOf(own));
+    }
+
+    @Test
     void a_hand_over_needs_a_choice_among_several_origins() {
         UUID blog = commit(build("blog local"), welcome(ANN));
         UUID laptop = commit(build("shop capture"), welcome(ANN));

@@ -140,7 +140,7 @@ class LibraryConsoleBrowserTest {
         Chromium browser = new Chromium(390, true).openUrl(site + "/proxy/outbox?language=" + language);
         browser.save("origin-" + language);
         browser.press(texts.get("origin.handOver")).save("hand-over-" + language);
-        assertThat(browser.text()).contains(texts.get("origin.warning.trial"));
+        assertThat(browser.text()).contains(texts.get("origin.warning.CAPTURED"));
         browser.press(texts.get("origin.confirm"));
 
         Eventually.until(() -> provider.recipients().contains(ANN));

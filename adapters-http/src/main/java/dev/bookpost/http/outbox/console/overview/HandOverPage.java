@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.outbox.operations.HandOvers;
 import dev.bookpost.domain.outbox.WaitingOrigin;
-import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.origins.QueueByOrigin;
 import dev.bookpost.http.outbox.console.visit.ConsoleError;
 import dev.bookpost.http.outbox.console.visit.ConsoleResponse;
@@ -54,10 +53,6 @@ public record HandOverPage(Visit visit, @Nullable WaitingOrigin origin, List<Que
 
     /** Returns the key of the warning about giving the emails to this sender, if it needs one. */
     public Optional<String> warning(QueueByOrigin.Sender sender) {
-        Origin from = new Origin(requireNonNull(origin).id());
-        if (sender.origin().isTrial() != from.isTrial()) {
-            return Optional.of(from.isTrial() ? "origin.warning.real" : "origin.warning.trial");
-        }
-        return sender.origin().isLocal() && !from.isLocal() ? Optional.of("origin.warning.local") : Optional.empty();
+        return new HandOvers.Choice(requireNonNull(origin), sender).risk().map(risk -> "origin.warning." + risk);
     }
 }
