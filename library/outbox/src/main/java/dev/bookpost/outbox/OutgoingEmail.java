@@ -306,11 +306,6 @@ public final class OutgoingEmail {
         return this;
     }
 
-    /** Changes nothing, because every email tries a refused address again. */
-    public OutgoingEmail retryRefusedAddress() {
-        return this;
-    }
-
     /**
      * Marks an email that holds a secret, such as a code or a reset link. Neither its {@linkplain MailOutboxBuilder#keepContents contents} nor
      * its {@linkplain MailOutboxBuilder#keepSubjects subject} is kept. The header {@code X-Bookpost-Sensitive: true} does the same, and is not sent.

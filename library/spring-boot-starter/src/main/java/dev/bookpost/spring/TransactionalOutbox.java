@@ -3,9 +3,9 @@ package dev.bookpost.spring;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.spring.internal.transaction.EmailBatch;
 import dev.bookpost.spring.internal.transaction.Enqueuer;
 import dev.bookpost.spring.internal.transaction.OutboxConnections;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import javax.sql.DataSource;
@@ -59,7 +59,7 @@ public class TransactionalOutbox {
     }
 
     /** The mail sender enqueues through this bean, because an application or its tests can replace it. */
-    void enqueueInCurrentOrNewTransaction(List<OutgoingEmail> emails) {
-        enqueuer.enqueueInCurrentOrNewTransaction(emails);
+    void enqueueInCurrentOrNewTransaction(EmailBatch batch) {
+        enqueuer.enqueueInCurrentOrNewTransaction(batch);
     }
 }

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.outbox.JdbcMailOutbox;
-import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.spring.internal.config.OutboxProperties;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
+import dev.bookpost.spring.internal.transaction.EmailBatch;
 import java.lang.reflect.Modifier;
 import java.time.InstantSource;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
     private final Class<?> outboxType;
 
     /** Looked up late, because the outbox needs the sender's settings first. */
-    private final SingletonSupplier<Consumer<List<OutgoingEmail>>> outbox;
+    private final SingletonSupplier<Consumer<EmailBatch>> outbox;
 
     public MailSenders(
             ConfigurableListableBeanFactory beans,

@@ -1,7 +1,7 @@
 package dev.bookpost.spring.internal.sender;
 
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.ValidatedEmails;
+import dev.bookpost.spring.internal.transaction.EmailBatch;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -30,12 +30,12 @@ final class MessageBatch {
     }
 
     private final Object[] messages;
-    private final Consumer<List<OutgoingEmail>> outbox;
-    private final NavigableMap<Integer, OutgoingEmail> unstored = new TreeMap<>();
+    private final Consumer<EmailBatch> outbox;
+    private final NavigableMap<Integer, OutgoingEmail> converted = new TreeMap<>();
     private final NavigableMap<Integer, Exception> failed = new TreeMap<>();
 
-    /** Takes the messages as the application gave them, and an outbox that stores all the emails of a list or none. */
-    MessageBatch(Object[] messages, Consumer<List<OutgoingEmail>> outbox) {
+    /** Takes the messages as the application gave them, and the outbox. */
+    MessageBatch(Object[] messages, Consumer<EmailBatch> outbox) {
         this.messages = messages.clone();
         this.outbox = outbox;
     }
@@ -43,20 +43,16 @@ final class MessageBatch {
     void enqueue(Converter converter) {
         for (int i = 0; i < messages.length; i++) {
             try {
-                OutgoingEmail email = converter.toEmail(i);
-                if (messages.length > 1) {
-                    ValidatedEmails.of(email); // the test kit's outbox could not take back the emails before it
-                }
-                unstored.put(i, email);
+                converted.put(i, converter.toEmail(i));
             } catch (IOException | MessagingException | IllegalArgumentException e) {
                 refuse(i, e);
             }
         }
         try {
-            store(List.copyOf(unstored.keySet()));
+            outbox.accept(new EmailBatch(List.copyOf(converted.values()), this::refuse));
         } catch (DataAccessException e) {
             String advice = e instanceof InvalidDataAccessResourceUsageException ? ": " + e.getMessage() : "";
-            unstored.keySet().forEach(index -> failed.put(index, notQueued()));
+            converted.keySet().forEach(index -> failed.putIfAbsent(index, notQueued()));
             throw new MailSendException("Could not store the message in the outbox" + advice, e, failedMessages());
         }
         if (!failed.isEmpty()) {
@@ -64,18 +60,13 @@ final class MessageBatch {
         }
     }
 
-    /** Only the outbox knows of some mistakes, such as a missing sender, and it does not say which email has one. */
-    private void store(List<Integer> indexes) {
-        try {
-            outbox.accept(indexes.stream().map(unstored::get).toList());
-        } catch (IllegalArgumentException e) {
-            if (indexes.size() == 1) {
-                refuse(indexes.getFirst(), e);
-            } else {
-                indexes.forEach(index -> store(List.of(index)));
+    /** Only the outbox knows of some mistakes, such as a missing sender. */
+    private void refuse(OutgoingEmail email, IllegalArgumentException cause) {
+        converted.forEach((index, each) -> {
+            if (each.equals(email)) {
+                refuse(index, cause);
             }
-        }
-        indexes.forEach(unstored::remove);
+        });
     }
 
     private void refuse(int index, Exception cause) {

@@ -2,6 +2,7 @@ package dev.bookpost.spring.internal.sender;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.spring.internal.transaction.EmailBatch;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -36,10 +37,10 @@ final class OutboxMailSender extends JavaMailSenderImpl implements MethodInterce
 
     private final JavaMailSender original;
     private final OptionHeaders options;
-    private final Supplier<Consumer<List<OutgoingEmail>>> outbox;
+    private final Supplier<Consumer<EmailBatch>> outbox;
     private volatile @Nullable List<Object> settingsInUse;
 
-    OutboxMailSender(JavaMailSender original, OptionHeaders options, Supplier<Consumer<List<OutgoingEmail>>> outbox) {
+    OutboxMailSender(JavaMailSender original, OptionHeaders options, Supplier<Consumer<EmailBatch>> outbox) {
         this.original = original;
         this.options = options;
         this.outbox = outbox;
@@ -125,7 +126,7 @@ final class OutboxMailSender extends JavaMailSenderImpl implements MethodInterce
                     + " the outbox would still use the old one. Restart the application with the new settings. "
                     + MailSenders.USE_SOURCE);
         }
-        batch.enqueue(index -> toEmail(messages[index]).retryRefusedAddress()); // as without the outbox
+        batch.enqueue(index -> toEmail(messages[index]));
     }
 
     /** The outbox adds a canonical envelope sender when it sends. Any other spelling has to be stored with the email. */

@@ -30,7 +30,7 @@ import org.springframework.util.ReflectionUtils;
  * after a deadlock on MySQL, its commit throws. A savepoint shows whether they are, and also undoes a {@code send} of several messages.
  *
  * <p>If the database refuses the savepoint, as MariaDB does after reading an Aria table, the email is stored without one. A
- * database failure then makes the commit throw, and an invalid message leaves the earlier ones of its call queued. The same
+ * database failure then makes the commit throw. The same
  * holds for pgjdbc up to 42.7.9 with {@code autosave=always&cleanupSavepoints=true}, which releases the savepoint by itself.
  */
 @NullMarked

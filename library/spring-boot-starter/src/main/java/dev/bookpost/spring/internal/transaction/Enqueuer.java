@@ -57,28 +57,27 @@ public final class Enqueuer {
     /** Stores the email in the current transaction, or commits it at once if that has already ended. */
     public UUID enqueue(OutgoingEmail email) {
         if (TransactionStates.isTransactionOpen() && hasEnded()) {
-            return enqueueInNewTransaction(List.of(email), triggerOrWarning(true))
+            return enqueueInNewTransaction(EmailBatch.of(email), triggerOrWarning(true))
                     .getFirst();
         }
-        return enqueueInCurrentTransaction(List.of(email)).getFirst();
+        return enqueueInCurrentTransaction(EmailBatch.of(email)).getFirst();
     }
 
     /** In an {@code @Async} method's own transaction, the emails also wait for its caller. */
-    private List<UUID> enqueueInCurrentTransaction(List<OutgoingEmail> emails) {
+    private List<UUID> enqueueInCurrentTransaction(EmailBatch batch) {
         Optional<MethodTransaction> own =
                 AsyncCall.transactionOf(TransactionSynchronizationManager.getResource(dataSource));
         Optional<Trigger> trigger = own.flatMap(MethodTransaction::trigger);
         Stored stored = inCurrentTransaction(
-                emails.size() == 1 && trigger.isEmpty(),
-                connection -> storeAll(requireDispatchedDatabase(connection), emails, trigger));
+                batch.emails().size() == 1 && trigger.isEmpty(),
+                connection -> storeAll(requireDispatchedDatabase(connection), batch, trigger));
         stored.provisional().ifPresent(sends -> own.orElseThrow().add(sends));
         return stored.ids();
     }
 
     private record Stored(List<UUID> ids, Optional<ProvisionalSends> provisional) {}
 
-    private Stored storeAll(Connection connection, List<OutgoingEmail> emails, Optional<Trigger> trigger)
-            throws SQLException {
+    private Stored storeAll(Connection connection, EmailBatch batch, Optional<Trigger> trigger) throws SQLException {
         Optional<ProvisionalSends> provisional = trigger.isPresent()
                         && outbox instanceof JdbcMailOutbox jdbcOutbox
                         && connections.isReachableInBackground(connection)
@@ -88,8 +87,12 @@ public final class Enqueuer {
             nonAtomicSends.onSendThatCannotWait();
         }
         List<UUID> ids = new ArrayList<>();
-        for (OutgoingEmail email : emails) {
-            ids.add(store(connection, email, provisional));
+        for (OutgoingEmail email : batch.emails()) {
+            try {
+                ids.add(store(connection, email, provisional));
+            } catch (IllegalArgumentException e) {
+                batch.onInvalid().accept(email, e);
+            }
         }
         return new Stored(ids, provisional);
     }
@@ -171,20 +174,20 @@ public final class Enqueuer {
      * Existing code also sends outside transactions, in read-only ones, after a commit, and in transactions that manage
      * no connection, such as those of JTA or a Spring Batch step. Those emails commit at once, and may then wait for a {@link Trigger}.
      */
-    public void enqueueInCurrentOrNewTransaction(List<OutgoingEmail> emails) {
-        if (emails.isEmpty()) {
+    public void enqueueInCurrentOrNewTransaction(EmailBatch batch) {
+        if (batch.emails().isEmpty()) {
             return;
         }
         boolean hasConnection = threadConnection.isManaged() || threadConnection.isAnotherManaged();
         if (hasConnection && TransactionStates.isTransactionOpen() && !isReadOnly() && !hasEnded() && !isCommitted()) {
-            enqueueInCurrentTransaction(emails);
+            enqueueInCurrentTransaction(batch);
             return;
         }
         Optional<Trigger> trigger = triggerOrWarning(hasConnection);
         if (hasConnection) {
-            enqueueInNewTransaction(emails, trigger);
+            enqueueInNewTransaction(batch, trigger);
         } else {
-            outsideJta.execute(() -> enqueueInNewTransaction(emails, trigger));
+            outsideJta.execute(() -> enqueueInNewTransaction(batch, trigger));
         }
     }
 
@@ -204,15 +207,15 @@ public final class Enqueuer {
         return Optional.empty();
     }
 
-    private List<UUID> enqueueInNewTransaction(List<OutgoingEmail> emails, Optional<Trigger> trigger) {
+    private List<UUID> enqueueInNewTransaction(EmailBatch batch, Optional<Trigger> trigger) {
         Stored stored;
         try {
             // After a commit, the thread still holds its connection.
             Optional<Connection> held = threadConnection.ifIdle();
             if (held.isPresent() && connections.isKnown(held.get())) {
-                stored = enqueueAndCommit(held.get(), emails, trigger);
+                stored = enqueueAndCommit(held.get(), batch, trigger);
             } else {
-                stored = connections.call(connection -> enqueueAndCommit(connection, emails, trigger));
+                stored = connections.call(connection -> enqueueAndCommit(connection, batch, trigger));
             }
         } catch (SQLException e) {
             throw new UncategorizedSQLException("Enqueueing an email", null, e);
@@ -221,12 +224,12 @@ public final class Enqueuer {
         return stored.ids();
     }
 
-    private Stored enqueueAndCommit(Connection connection, List<OutgoingEmail> emails, Optional<Trigger> trigger)
+    private Stored enqueueAndCommit(Connection connection, EmailBatch batch, Optional<Trigger> trigger)
             throws SQLException {
         boolean autoCommit = connection.getAutoCommit();
         connection.setAutoCommit(false);
         try {
-            Stored stored = storeAll(connection, emails, trigger);
+            Stored stored = storeAll(connection, batch, trigger);
             connection.commit();
             return stored;
         } finally {

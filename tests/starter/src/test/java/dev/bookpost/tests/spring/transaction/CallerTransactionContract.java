@@ -55,6 +55,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.mail.MailSendException;
+import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionStatus;
@@ -289,6 +290,25 @@ public abstract class CallerTransactionContract extends StoreFixture {
         });
 
         assertThat(isOrderCommitted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JDBC", "JPA"})
+    void the_valid_message_of_a_call_is_queued_once_even_without_a_savepoint(Kind kind) {
+        SavepointFailure failure = new SavepointFailure(SavepointCall.SET, Refusal.BY_DRIVER);
+        JavaMailSender sender = contexts.get(kind).getBean(JavaMailSender.class);
+        SimpleMailMessage withoutSender = PublicMethods.message();
+        withoutSender.setFrom(null);
+        long before = database.emailsTo(ANN);
+
+        inTransaction(kind, status -> {
+            failure.open();
+            Throwable thrown = catchThrowable(() -> sender.send(PublicMethods.message(), withoutSender));
+            failure.close();
+            assertThat(((MailSendException) thrown).getFailedMessages()).containsOnlyKeys(withoutSender);
+        });
+
+        assertThat(database.emailsTo(ANN)).isEqualTo(before + 1);
     }
 
     /** Also fails the statement with that number, unless it is 0. Returns whether the emails were committed. */
