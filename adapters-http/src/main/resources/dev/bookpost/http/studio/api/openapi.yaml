@@ -1462,7 +1462,7 @@ components:
     MailState: { type: string, enum: [PENDING, SENDING, PUBLISHED, DEAD, SENT, WITHDRAWN, EXPIRED, DISCARDED] }
     MailReason:
       type: string
-      enum: [REFUSED, NO_SUCH_ADDRESS, ATTEMPTS, GIVEN_UP, LOST, UNSENDABLE, SUPPRESSED, OPERATOR, TOO_OLD]
+      enum: [REFUSED, NO_SUCH_ADDRESS, ATTEMPTS, GIVEN_UP, LOST, UNSENDABLE, SUPPRESSED, OPERATOR, TOO_OLD, ROLLED_BACK]
     Mail:
       type: object
       required: [id, kind, reference, state, attempts, enqueuedAt]
