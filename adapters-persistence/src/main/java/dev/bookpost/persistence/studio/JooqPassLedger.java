@@ -4,7 +4,6 @@ import static dev.bookpost.persistence.generated.Tables.BOOKING;
 import static dev.bookpost.persistence.generated.tables.MemberPass.MEMBER_PASS;
 import static dev.bookpost.persistence.studio.JooqPassRepository.USED;
 
-import dev.bookpost.application.studio.importing.ImportLine.Balance;
 import dev.bookpost.domain.studio.pass.Pass;
 import dev.bookpost.domain.studio.pass.PassLedger;
 import dev.bookpost.persistence.generated.tables.MemberPass;

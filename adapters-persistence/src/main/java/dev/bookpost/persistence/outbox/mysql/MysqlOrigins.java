@@ -4,7 +4,6 @@ import static dev.bookpost.persistence.outbox.mysql.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.outbox.mysql.generated.Tables.ORIGIN;
 
 import dev.bookpost.persistence.outbox.sql.SqlOriginRepository;
-import dev.bookpost.tests.providers.Emails;
 import java.util.List;
 import org.jooq.DSLContext;
 import org.jooq.InsertSetMoreStep;

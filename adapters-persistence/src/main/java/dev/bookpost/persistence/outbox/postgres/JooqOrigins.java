@@ -4,7 +4,6 @@ import static dev.bookpost.persistence.generated.Tables.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.generated.Tables.OUTBOX_ORIGIN;
 
 import dev.bookpost.persistence.outbox.sql.SqlOriginRepository;
-import dev.bookpost.tests.providers.Emails;
 import java.util.List;
 import org.jooq.DSLContext;
 import org.jooq.InsertSetMoreStep;
