@@ -28,6 +28,8 @@ public final class AsyncCall {
     /** An executor may run a call on the thread of another. */
     private final @Nullable AsyncCall outer = CURRENT.get();
 
+    private final long rollbacksAtStart = TransactionStates.rollbacksUnderWay();
+
     /** The method's open transactions on the outbox's data source, by their connection holders. */
     private final Map<Object, MethodTransaction> transactions = new HashMap<>();
 
@@ -59,10 +61,11 @@ public final class AsyncCall {
         return CURRENT.get() != null;
     }
 
-    /** Returns the call that this thread is running, unless its emails are already known to be wanted. */
+    /** Returns the call that this thread is running, unless its emails are already known to be wanted, or a listener is reporting its own rollback. */
     static Optional<AsyncCall> undecided() {
         return Optional.ofNullable(CURRENT.get())
-                .filter(call -> !call.trigger.sends().isDone());
+                .filter(call -> !call.trigger.sends().isDone()
+                        && call.rollbacksAtStart == TransactionStates.rollbacksUnderWay());
     }
 
     /** Returns the transaction with this connection holder, if a method has begun it and not its caller. */

@@ -8,17 +8,22 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Learns whether the work that a transaction has done so far will be committed. If nobody can know, as after a lost connection, it
+ * Learns whether the work that a transaction has done so far will be committed. If nobody can know, as when the connection is lost during the commit, it
  * counts as committed, because we send when in doubt.
  *
  * <p>Spring reports the rollback of a {@code NESTED} transaction only since Spring Boot 3.4.
  */
 @NullMarked
 final class CallerOutcome implements TransactionSynchronization {
+
+    private static final int VALIDATION_SECONDS = 5;
 
     private final CompletableFuture<Boolean> isCommitted = new CompletableFuture<>();
     private final Set<Object> laterSavepoints = new HashSet<>();
@@ -59,10 +64,27 @@ final class CallerOutcome implements TransactionSynchronization {
 
     @Override
     public void afterCompletion(int status) {
-        boolean awaitsFailure = status == STATUS_UNKNOWN
-                && TransactionStates.afterCurrentCommit(failure -> isCommitted.complete(!isRefusal(failure)));
-        if (!awaitsFailure) {
+        TransactionStates.Ending ending = TransactionStates.currentEnding().orElse(null);
+        if (ending == null || status == STATUS_COMMITTED) {
             isCommitted.complete(status != STATUS_ROLLED_BACK);
+        } else if (!ending.isCommit()) {
+            isCommitted.complete(false); // even if the rollback has failed, nothing will commit the work
+        } else if (status == STATUS_UNKNOWN) {
+            ending.listeners().add(failure -> isCommitted.complete(!isRefusal(failure)));
+        } else {
+            isCommitted.complete(hasLostConnection(ending.transaction()));
+        }
+    }
+
+    /** JPA's manager reports every failed commit as a rollback, also if only the database's reply was lost. */
+    private static boolean hasLostConnection(TransactionExecution transaction) {
+        try {
+            return transaction instanceof DefaultTransactionStatus status
+                    && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
+                    && jdbc.hasConnectionHolder()
+                    && !jdbc.getConnectionHolder().getConnection().isValid(VALIDATION_SECONDS);
+        } catch (SQLException | RuntimeException e) {
+            return true;
         }
     }
 

@@ -46,7 +46,8 @@ public final class OutboxConnections implements AutoCloseable {
 
     // What the connection at startup has shown, if there was one.
     private volatile @Nullable String startupUrl;
-    private volatile boolean countsEarlierWrites;
+    private volatile boolean countsEarlierWrites =
+            true; // assuming so is right on every database, and only costs a query
 
     /** Takes how many spare connections may be opened. */
     public OutboxConnections(DataSource application, int spareConnections, BooleanSupplier isInJta) {

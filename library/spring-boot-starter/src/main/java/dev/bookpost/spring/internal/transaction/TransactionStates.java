@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
@@ -38,10 +39,11 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
 
     private static final ThreadLocal<Map<Object, State>> BY_HOLDER = ThreadLocal.withInitial(WeakHashMap::new);
 
-    /** The commits that this thread is in, innermost first. */
-    private static final ThreadLocal<Deque<Commit>> COMMITS = ThreadLocal.withInitial(ArrayDeque::new);
+    /** The commits and rollbacks that this thread is in, innermost first. */
+    private static final ThreadLocal<Deque<Ending>> ENDINGS = ThreadLocal.withInitial(ArrayDeque::new);
 
-    private record Commit(TransactionExecution transaction, List<Consumer<@Nullable Throwable>> listeners) {}
+    /** @param listeners are given the failure that it ends with, or null */
+    record Ending(TransactionExecution transaction, boolean isCommit, List<Consumer<@Nullable Throwable>> listeners) {}
 
     /** Returns the state of this thread's transaction on the data source. */
     static State of(DataSource dataSource) {
@@ -92,22 +94,31 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
         }
     }
 
-    /** Passes the failure of the commit that this thread is in to the listener. Returns false if no such commit is known. */
-    static boolean afterCurrentCommit(Consumer<@Nullable Throwable> listener) {
-        Commit commit = COMMITS.get().peek();
-        return commit != null && commit.listeners().add(listener);
+    /** Returns the commit or rollback that this thread is in, if its manager is known. */
+    static Optional<Ending> currentEnding() {
+        return Optional.ofNullable(ENDINGS.get().peek());
+    }
+
+    /** Counts the rollbacks whose callbacks, such as {@code AFTER_ROLLBACK} listeners, this thread is running. */
+    static long rollbacksUnderWay() {
+        return ENDINGS.get().stream().filter(ending -> !ending.isCommit()).count();
     }
 
     @Override
     public void beforeCommit(TransactionExecution transaction) {
-        COMMITS.get().push(new Commit(transaction, new ArrayList<>()));
+        ENDINGS.get().push(new Ending(transaction, true, new ArrayList<>()));
+    }
+
+    @Override
+    public void beforeRollback(TransactionExecution transaction) {
+        ENDINGS.get().push(new Ending(transaction, false, new ArrayList<>()));
     }
 
     @Override
     public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
-        Deque<Commit> commits = COMMITS.get();
-        if (!commits.isEmpty() && commits.peek().transaction().equals(transaction)) {
-            commits.pop().listeners().forEach(listener -> listener.accept(failure));
+        Deque<Ending> endings = ENDINGS.get();
+        if (!endings.isEmpty() && endings.peek().transaction().equals(transaction)) {
+            endings.pop().listeners().forEach(listener -> listener.accept(failure));
         }
     }
 

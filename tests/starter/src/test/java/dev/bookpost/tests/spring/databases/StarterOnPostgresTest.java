@@ -1,5 +1,7 @@
 package dev.bookpost.tests.spring.databases;
 
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.Eventually;
@@ -8,6 +10,7 @@ import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.schema.MigrationScriptContract;
+import dev.bookpost.tests.spring.job.Rollbacks;
 import dev.bookpost.tests.spring.pools.FirewallContract;
 import dev.bookpost.tests.spring.pools.PoolsContract;
 import dev.bookpost.tests.spring.pools.ReadOnlyPoolsContract;
@@ -15,6 +18,7 @@ import dev.bookpost.tests.spring.pools.SpareConnectionsContract;
 import dev.bookpost.tests.spring.transaction.CallerTransactionContract;
 import dev.bookpost.tests.spring.transaction.PlainConnectionContract;
 import dev.bookpost.tests.spring.transaction.RollbackContract;
+import dev.bookpost.tests.spring.transaction.TransactionHost;
 import dev.bookpost.tests.spring.transaction.XaTransactionContract;
 import dev.bookpost.tests.store.StoreFixture;
 import dev.bookpost.tests.upgrade.ReleasedDatabase;
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class StarterOnPostgresTest {
@@ -60,6 +65,16 @@ class StarterOnPostgresTest {
         @Override
         protected String createDatabase() {
             return Sql.emptyDatabase().url();
+        }
+
+        @ParameterizedTest
+        @EnumSource(names = {"JDBC", "JPA"})
+        void a_failed_commit_sends_only_if_nobody_knows_its_result(TransactionHost.Kind kind) {
+            assertThatNoException().isThrownBy(() -> {
+                Rollbacks.checkFailedCommit(contexts.get(kind), "raise unique_violation", "ROLLED_BACK");
+                Rollbacks.checkFailedCommit(
+                        contexts.get(kind), "perform pg_terminate_backend(pg_backend_pid())", "SENT");
+            });
         }
     }
 

@@ -22,12 +22,14 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.task.TaskExecutor;
 import org.springframework.core.task.TaskRejectedException;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.MimeMessageHelper;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.jta.JtaTransactionManager;
@@ -121,6 +123,25 @@ public class Rollbacks {
         run.calls.forEach(CompletableFuture::join);
         String joined = run.manager instanceof JtaTransactionManager ? "ROLLED_BACK SENT" : "SENT";
         run.await(each.result.equals(JOINS) ? joined : each.result);
+    }
+
+    /** On PostgreSQL, lets the database run a statement that fails the caller's commit. Throws unless the email ends in this state. */
+    public static void checkFailedCommit(ApplicationContext context, String atCommit, String result) {
+        Run run = new Run(context, RollbackCase.values()[0]);
+        try {
+            run.commit(() -> {
+                run.async(run::send).join();
+                run.jdbc.execute("""
+                        create temporary table doomed (id int);
+                        create function pg_temp.fail() returns trigger language plpgsql as 'begin %s; return null; end';
+                        create constraint trigger fail after insert on doomed initially deferred for each row execute function pg_temp.fail();
+                        insert into doomed values (1)""".formatted(atCommit));
+            });
+        } catch (DataAccessException | TransactionException expected) {
+            run.await(result);
+            return;
+        }
+        throw new IllegalStateException("The commit has succeeded");
     }
 
     /** The steps of which a case is made. Its emails go to an address of its own. */

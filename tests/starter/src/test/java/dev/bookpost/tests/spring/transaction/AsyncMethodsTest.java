@@ -13,6 +13,7 @@ import dev.bookpost.tests.spring.job.Invitations;
 import jakarta.persistence.RollbackException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,11 +21,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.core.task.TaskExecutor;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Mail methods that run on another thread than their caller's transaction. {@link RollbackContract} has the cases for every database. */
@@ -166,6 +171,58 @@ class AsyncMethodsTest extends SpringHost {
 
         assertThat(context.getBean(MailOutbox.class).sendDue()).isEqualTo(sent);
         assertThat(warnings()).hasSize(1 - sent);
+    }
+
+    @Test
+    void a_caller_that_loses_its_connection_before_it_commits_sends_nothing() {
+        AsyncSignUps.Mailer mailer = startWith(null);
+
+        assertThatThrownBy(() -> transaction.executeWithoutResult(status -> {
+                    mailer.welcomeAndReport(ANN).join();
+                    new JdbcTemplate(pool).execute("select pg_terminate_backend(pg_backend_pid())");
+                }))
+                .isInstanceOf(TransactionSystemException.class);
+
+        assertThat(context.getBean(MailOutbox.class).sendDue()).isZero();
+    }
+
+    /** Reports the failure of its own transaction, as an {@code AFTER_ROLLBACK} listener does. */
+    static class Reporter {
+
+        @Async
+        public CompletableFuture<Void> fail(TransactionTemplate own, JavaMailSender sender) {
+            own.executeWithoutResult(status -> {
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCompletion(int outcome) {
+                        sender.send(message(ANN));
+                    }
+                });
+                status.setRollbackOnly();
+            });
+            return CompletableFuture.completedFuture(null);
+        }
+    }
+
+    @Test
+    void an_alert_about_the_method_s_own_rollback_is_sent_although_its_caller_rolls_back_too() {
+        start(
+                pool,
+                beans -> {
+                    beans.registerBean(DataSourceTransactionManager.class, () -> manager);
+                    beans.registerBean(AsyncSignUps.class);
+                    beans.registerBean(Reporter.class);
+                },
+                "bookpost.outbox.dispatch=false");
+
+        transaction.executeWithoutResult(status -> {
+            context.getBean(Reporter.class)
+                    .fail(transaction, context.getBean(JavaMailSender.class))
+                    .join();
+            status.setRollbackOnly();
+        });
+
+        assertThat(context.getBean(MailOutbox.class).sendDue()).isOne();
     }
 
     @Test

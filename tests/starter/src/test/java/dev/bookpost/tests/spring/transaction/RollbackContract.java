@@ -27,7 +27,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 public abstract class RollbackContract {
 
     private final Map<Kind, TransactionHost> hosts = new EnumMap<>(Kind.class);
-    private final Map<Kind, ConfigurableApplicationContext> contexts = new EnumMap<>(Kind.class);
+    protected final Map<Kind, ConfigurableApplicationContext> contexts = new EnumMap<>(Kind.class);
 
     /** Returns the URL of a new database. */
     protected abstract String createDatabase();
