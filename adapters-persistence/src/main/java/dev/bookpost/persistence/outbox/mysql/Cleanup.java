@@ -34,7 +34,9 @@ record Cleanup(DSLContext db, Instant before, boolean endsAllDead) {
         Sql.deleteFew(db, DISPATCHER, MysqlHeartbeats.HEARTBEATS.isObsolete(db, before));
         Sql.deleteFew(db, CAPTURE, CAPTURE.CAPTURED_AT.lt(before));
         Sql.delete(db, DELIVERY.EMAIL_ID, orphanedDeliveries(limit));
-        List<UUID> dead = findOld(Lane.DEAD, limit);
+        List<UUID> finished = findOld(Lane.FINISHED, limit);
+        // Choosing among dead emails reads their contents, so that waits for the last batch.
+        List<UUID> dead = endsAllDead || finished.size() < limit ? findOld(Lane.DEAD, limit) : List.of();
         List<UUID> locked = Sql.lockAvailable(db, EMAIL.ID, dead, isOld(Lane.DEAD));
         List<UUID> discarded =
                 new Contents(db).inPortions(locked).stream().findFirst().orElse(List.of());
@@ -44,7 +46,6 @@ record Cleanup(DSLContext db, Instant before, boolean endsAllDead) {
         }
 
         // Last, because an enqueue with one of these keys has to wait for our commit.
-        List<UUID> finished = findOld(Lane.FINISHED, limit);
         int deleted = deleteWithKeys(Sql.lockAvailable(db, EMAIL.ID, finished, isOld(Lane.FINISHED)));
         int batch = Math.max(discarded.isEmpty() ? 0 : dead.size(), deleted == 0 ? 0 : finished.size());
         return batch == limit ? limit : Math.max(batch, deleteKeysWithoutEmail(limit));

@@ -61,16 +61,10 @@ record OverviewQuery(DSLContext db, Instant now) {
         List<Queued> queued = Stream.of(Lane.URGENT, Lane.BULK, Lane.SENDING)
                 .flatMap(lane -> front(lane).stream())
                 .toList();
-        List<Dead> dead = db.select(
-                        EMAIL.ID,
-                        MysqlProvisional.REASONS.name(),
-                        EMAIL.NEXT_ATTEMPT_AT,
-                        DSL.field(MysqlRestoreRepository.IS_SET_ASIDE))
-                .from(Lane.index(db))
-                .where(Lane.DEAD.hasEmail())
-                .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
-                .limit(MOST)
-                .fetch(Records.mapping(Dead::new));
+        // Each kind has its own limit, so that many rollbacks cannot hide a loss.
+        List<Dead> lost = latestDead(DSL.not(MysqlProvisional.REASONS.isRolledBack()));
+        List<Dead> dead = Stream.concat(lost.stream(), latestDead(MysqlProvisional.REASONS.isRolledBack()).stream())
+                .toList();
 
         List<Instant> waitingSince = queued.stream()
                 .filter(email -> !email.dueAt().isAfter(now))
@@ -83,9 +77,7 @@ record OverviewQuery(DSLContext db, Instant now) {
                 .limit(MOST)
                 .fetch(Records.mapping(Duration::between));
         return new Overview(
-                stats(queued, (int) dead.stream()
-                        .filter(email -> !email.reason().equals(Reason.ROLLED_BACK.name()))
-                        .count()),
+                stats(queued, lost.size()),
                 secondsSinceFirst(Stream.of(Lane.URGENT, Lane.BULK).flatMap(this::firstThatCouldBeSent)),
                 secondsSinceFirst(queued.stream().flatMap(email -> Stream.ofNullable(email.publishedAt()))),
                 Math.min(MOST, waitingSince.size()),
@@ -96,6 +88,19 @@ record OverviewQuery(DSLContext db, Instant now) {
                 lastHour(waitingSince),
                 deadGroups(dead),
                 figures());
+    }
+
+    private List<Dead> latestDead(Condition kind) {
+        return db.select(
+                        EMAIL.ID,
+                        MysqlProvisional.REASONS.name(),
+                        EMAIL.NEXT_ATTEMPT_AT,
+                        DSL.field(MysqlRestoreRepository.IS_SET_ASIDE))
+                .from(Lane.index(db))
+                .where(Lane.DEAD.hasEmail(), kind)
+                .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
+                .limit(MOST)
+                .fetch(Records.mapping(Dead::new));
     }
 
     private List<Queued> front(Lane lane) {

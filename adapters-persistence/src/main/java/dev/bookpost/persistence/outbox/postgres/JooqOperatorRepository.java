@@ -55,6 +55,8 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.DatePart;
 import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.Select;
 import org.jooq.SelectField;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -472,12 +474,14 @@ public record JooqOperatorRepository(DSLContext db, Origin origin) implements Op
     private static Field<List<DeadGroup>> deadGroups() {
         Field<Boolean> isSetAside = field(JooqRestoreRepository.IS_SET_ASIDE).as("is_set_aside");
         Field<String> reason = JooqProvisional.REASONS.name().as(EMAIL_OUTBOX.REASON);
-        Table<?> dead = select(reason, EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.LOG, isSetAside)
+        Function<Condition, Select<Record>> latest = kind -> select(List.of(reason, EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.LOG, isSetAside))
                 .from(EMAIL_OUTBOX)
-                .where(IS_DEAD)
+                .where(IS_DEAD, kind)
                 .orderBy(EMAIL_OUTBOX.SEQ.desc())
-                .limit(MOST_COUNTED)
-                .asTable(EMAIL_OUTBOX);
+                .limit(MOST_COUNTED);
+        // Each kind has its own limit, so that many rollbacks cannot hide a loss.
+        Condition isRolledBack = JooqProvisional.REASONS.isRolledBack();
+        Table<?> dead = latest.apply(not(isRolledBack)).unionAll(latest.apply(isRolledBack)).asTable(EMAIL_OUTBOX);
         Field<String> reply = jsonbGetAttributeAsText(jsonbGetElement(EMAIL_OUTBOX.LOG, -1), "text");
         return multiset(select(
                                 EMAIL_OUTBOX.REASON.convertFrom(Reason::valueOf), DSL.count(),
@@ -503,7 +507,8 @@ public record JooqOperatorRepository(DSLContext db, Origin origin) implements Op
         db.deleteFrom(EMAIL_BOUNCE).where(EMAIL_BOUNCE.RECEIVED_AT.lt(before)).execute();
         db.deleteFrom(EMAIL_CAPTURE).where(EMAIL_CAPTURE.CAPTURED_AT.lt(before)).execute();
         int deleted = new ExpiredHistory(db, before).delete(limit);
-        int discarded = History.receive(
+        // Choosing among dead emails reads their contents, so that waits for the last batch.
+        int discarded = !endsAllDead && deleted == limit ? 0 : History.receive(
                 db, EMAIL_OUTBOX.ID.in(select(EMAIL_OUTBOX.ID)
                         .from(EMAIL_OUTBOX)
                         .where(IS_DEAD)

@@ -119,6 +119,11 @@ public final class StoreUnderTest implements AutoCloseable {
         Jdbc.query(pool, insert.formatted(numbers, group) + "from numbers where n <= " + count + " order by n");
     }
 
+    public void markAsRolledBack(String recipient) {
+        String table = isPostgres ? "bookpost.email_outbox" : "bookpost_email";
+        Jdbc.query(pool, "update " + table + " set rolled_back_at = due_at where recipient = '" + recipient + "'");
+    }
+
     /** Marks every queued email with an origin. */
     public void setOrigin(Origin origin) {
         String table = isPostgres ? "bookpost.email_outbox" : "bookpost_email";

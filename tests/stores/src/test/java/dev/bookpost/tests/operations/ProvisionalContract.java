@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
+import dev.bookpost.domain.outbox.health.Overview;
 import dev.bookpost.domain.outbox.rules.RecipientLimit;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An email that waits for another transaction, and what an operator sees after that has rolled back, on every database. */
@@ -81,6 +83,20 @@ public abstract class ProvisionalContract extends StoreFixture {
         assertThat(outbox.sendDue()).isOne();
         database.passTime(Duration.ofMinutes(2));
         assertThat(outbox.sendDue()).isOne();
+    }
+
+    @Test
+    @Tag("slow")
+    void many_rollbacks_do_not_hide_an_older_loss() {
+        dead(welcome(ANN), Reason.REFUSED, "550 No");
+        database.passTime(Duration.ofHours(1));
+        database.addCopiesOf(rolledBack(welcome(BOB)), Overview.MOST_COUNTED);
+        database.markAsRolledBack(BOB);
+
+        Overview overview = database.store.manage(repository -> repository.overview(Instant.now()));
+
+        assertThat(overview.stats().dead()).isOne();
+        assertThat(overview.dead()).extracting(Overview.DeadGroup::reason).contains(Reason.REFUSED);
     }
 
     @Test
