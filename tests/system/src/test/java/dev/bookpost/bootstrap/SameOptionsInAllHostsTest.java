@@ -103,7 +103,7 @@ class SameOptionsInAllHostsTest {
                     + "|operators-mail|require-confirmed-email|mail-domain";
 
     /** These take code, or concern the application's database. The starter derives fallbackFrom from spring.mail. */
-    private static final String ONLY_IN_CODE = "gateway sendsFor|smtpSource|listener|onComplaint|alerts|metrics|tracing"
+    private static final String ONLY_IN_CODE = "gateway|sendsFor|smtpSource|listener|onComplaint|alerts|metrics|tracing"
             + "|skipMigrations|migrationDataSource|fallbackFrom";
 
     /** The library keeps a subject when it enqueues. The service's own emails have titles instead. */

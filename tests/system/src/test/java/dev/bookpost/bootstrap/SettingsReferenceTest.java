@@ -83,7 +83,7 @@ class SettingsReferenceTest {
         List<String> methods = Stream.of(MailOutboxBuilder.class, OutboxConsole.Builder.class)
                 .flatMap(type -> Stream.of(type.getMethods()).filter(method -> method.getReturnType() == type))
                 .map(Method::getName)
-                .filter(name -> !name.equals("namingSpringProperties")) // only the starter calls it
+                .filter(name -> !name.matches("namingSpringProperties|sendsFor")) // only the starter calls them
                 .toList();
 
         assertThat(OTHER_OPTIONS).allMatch(names -> methods.contains(names.get(1)));

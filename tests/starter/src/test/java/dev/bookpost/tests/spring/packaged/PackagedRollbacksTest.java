@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs each {@link RollbackCase} with the packaged starter, in an application that Spring Boot has configured. */
-@Tag("full")
 class PackagedRollbacksTest extends PackagedJobFixture {
 
     static Stream<Arguments> setups() {
@@ -26,6 +25,7 @@ class PackagedRollbacksTest extends PackagedJobFixture {
 
     @ParameterizedTest
     @MethodSource("setups")
+    @Tag("full")
     @Tag("spring")
     void with_jdbc_and_jpa_on_every_database(String boot, String manager) throws IOException, InterruptedException {
         resolve(boot, manager.equals("Jpa") ? "jdbc mysql jpa" : "jdbc mysql");
@@ -43,6 +43,7 @@ class PackagedRollbacksTest extends PackagedJobFixture {
     }
 
     @Test
+    @Tag("full")
     @Tag("setups")
     void with_atomikos() throws IOException, InterruptedException {
         resolve(OLDEST, "jdbc jta");

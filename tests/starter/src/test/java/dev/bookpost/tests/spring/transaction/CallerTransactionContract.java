@@ -297,15 +297,15 @@ public abstract class CallerTransactionContract extends StoreFixture {
     void the_valid_message_of_a_call_is_queued_once_even_without_a_savepoint(Kind kind) {
         SavepointFailure failure = new SavepointFailure(SavepointCall.SET, Refusal.BY_DRIVER);
         JavaMailSender sender = contexts.get(kind).getBean(JavaMailSender.class);
-        SimpleMailMessage withoutSender = PublicMethods.message();
-        withoutSender.setFrom(null);
+        SimpleMailMessage withoutRecipient = PublicMethods.message();
+        withoutRecipient.setTo(new String[0]);
         long before = database.emailsTo(ANN);
 
         inTransaction(kind, status -> {
             failure.open();
-            Throwable thrown = catchThrowable(() -> sender.send(PublicMethods.message(), withoutSender));
+            Throwable thrown = catchThrowable(() -> sender.send(PublicMethods.message(), withoutRecipient));
             failure.close();
-            assertThat(((MailSendException) thrown).getFailedMessages()).containsOnlyKeys(withoutSender);
+            assertThat(((MailSendException) thrown).getFailedMessages()).containsOnlyKeys(withoutRecipient);
         });
 
         assertThat(database.emailsTo(ANN)).isEqualTo(before + 1);
