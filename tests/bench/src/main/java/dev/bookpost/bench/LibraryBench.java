@@ -36,23 +36,7 @@ final class LibraryBench {
         }
         String baseline = System.getProperty("bench.baseline");
         if (baseline != null) {
-            compareWithRelease(run, Path.of(baseline));
-        }
-    }
-
-    private static void compareWithRelease(BenchRun run, Path jar)
-            throws IOException, ExecutionException, InterruptedException {
-        try (Installation site = new Installation(run);
-                Installation otherSite = new Installation(run);
-                LibraryPeers current = new LibraryPeers(site, site.sink.port(), List.of());
-                LibraryPeers baseline = new LibraryPeers(otherSite, otherSite.sink.port(), List.of(), jar)) {
-            run.progress("baseline");
-            List<List<Double>> rates = run.inTurns(
-                    List.of(current, baseline),
-                    WARM_UP_ROUNDS,
-                    ROUNDS,
-                    peers -> peers.sendWithLibrary(run.size(EMAILS)));
-            run.reportRatio("Our rate / the baseline's, no JVM options", rates.getFirst(), rates.getLast());
+            ReleaseComparison.run(run, Path.of(baseline));
         }
     }
 
