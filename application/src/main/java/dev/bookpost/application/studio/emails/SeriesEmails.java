@@ -1,7 +1,5 @@
 package dev.bookpost.application.studio.emails;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.application.studio.bookingfacts.OwnCourse;
 import dev.bookpost.application.studio.bookingfacts.Remarks;
@@ -19,6 +17,7 @@ import dev.bookpost.domain.studio.notice.SummaryNotice;
 import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.domain.studio.time.Slot;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -89,9 +88,14 @@ public record SeriesEmails(BookingFacts facts) {
         Record ordinary =
                 resource.isCourse() ? SeriesNotice.ofCourse(notice, calendar(dates, resource, member)) : notice;
         Record contents = kind.equals(SummaryNotice.SERIES_FAILED) ? new SummaryNotice(notice, List.of()) : ordinary;
-        // Sharing a group keeps a cancellation from overtaking the confirmation.
-        String group =
-                requireNonNullElse(first.details().seriesId(), first.id()).toString();
+        // Sharing a group keeps a cancellation from overtaking the confirmation. A course can have dates of several
+        // series, or of none.
+        String group = changed.stream()
+                .filter(date -> date.details().seriesId() != null)
+                .max(Comparator.comparing(Booking::createdAt))
+                .map(date -> date.details().seriesId())
+                .orElse(first.id())
+                .toString();
         facts.tx()
                 .outbox()
                 .add(new NewMail(

@@ -160,14 +160,13 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
             List<Booking> dates =
                     resource.isCourse() ? leaveCourse(locks, locks.lock(found)) : datesFrom(locks, locks.lock(found));
             cancellation.checkCost(dates, resource);
-            // Only a date's own email removes its own calendar invitation. A course's summary has a calendar file
-            // instead.
-            Set<UUID> separate = resource.isCourse() ? Set.of() : locks.facts().emailedSeparately(dates);
+            // Only a date's own email removes its own calendar invitation.
+            Set<UUID> separate = locks.facts().emailedSeparately(dates);
             List<Booking> cancelled = new ArrayList<>();
             for (Booking date : dates) {
                 Booking prepared = cancellation.prepare(date, resource);
                 cancelled.add(
-                        separate.contains(date.id())
+                        separate.contains(date.id()) || date.details().seriesId() == null
                                 ? locks.seats().changeStatus(prepared, cancellation.state())
                                 : locks.seats().changeStatusQuietly(prepared, cancellation.state()));
             }

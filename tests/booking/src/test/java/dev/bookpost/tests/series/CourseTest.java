@@ -208,7 +208,7 @@ class CourseTest extends ClockFixture {
     }
 
     @Test
-    void she_cancels_one_date_or_it_and_all_later_ones_with_one_email() {
+    void she_cancels_one_date_or_it_and_all_later_ones() {
         String path = bookInEveryWay() + "/cancel";
         assertThat(ann.page(path))
                 .contains("later dates of this course: Tue 23 Mar, Tue 30 Mar, Tue 6 Apr, Tue 13 Apr");
@@ -225,7 +225,16 @@ class CourseTest extends ClockFixture {
                         .contains("You cancelled this booking")
                         .doesNotContain("role=\"alert\""));
         assertThat(booked(ann)).isEqualTo(dates(1));
-        assertThat(emails(ann)).containsOnlyOnce("booking-cancelled", "series-cancelled");
+        // The desk's date and the waitlist's came with invitations of their own, which only an email of their own
+        // removes.
+        assertThat(emails(ann))
+                .containsOnlyOnce("series-cancelled")
+                .filteredOn("booking-cancelled"::equals)
+                .hasSize(3);
+        assertThat(STUDIO.column(
+                        "select distinct group_key from email_outbox where recipient = ? and kind like 'series-%'",
+                        ann.email()))
+                .hasSize(1);
         assertThat(calendar("series-cancelled").lines().filter("STATUS:CANCELLED"::equals))
                 .hasSize(4);
     }
