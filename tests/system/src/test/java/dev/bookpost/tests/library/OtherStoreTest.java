@@ -47,7 +47,7 @@ class OtherStoreTest extends HostApplication {
         UUID id = commit(welcome(ANN));
         outbox.wakeUp();
 
-        Eventually.until(() -> state(id) == MailState.SENT && called.contains("applyRetention"));
+        Eventually.until(() -> state(id) == MailState.SENT && called.contains("applyDefaultRetention"));
         assertThat(called).contains("add", "call", "find");
     }
 

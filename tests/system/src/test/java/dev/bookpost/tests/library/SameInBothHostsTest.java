@@ -170,7 +170,7 @@ class SameInBothHostsTest {
                         aboutOurEmails(log),
                         metrics(host),
                         webhook.requests.stream()
-                                .map(alert -> alert.replaceFirst("(Since|until) .*? UTC", ""))
+                                .map(alert -> alert.replaceAll("(Since|until) .*? UTC", ""))
                                 .toList());
             } finally {
                 host.stop().run();

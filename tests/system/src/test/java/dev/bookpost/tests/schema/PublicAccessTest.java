@@ -167,6 +167,7 @@ class PublicAccessTest {
         grantEverythingIn("public");
 
         database.execute(Scripts.read("db/outbox/V22__public_access.sql"));
+        database.execute(Scripts.read("db/outbox/V24__origins.sql"));
         database.execute(Scripts.read("db/bookpost/V18__public_access.sql"));
 
         assertThat(exposed()).isEmpty();
