@@ -1,6 +1,8 @@
 package dev.bookpost.tests.spring.databases;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
@@ -153,7 +155,7 @@ class StarterOnPostgresTest {
         }
 
         @Test
-        void an_outbox_that_starts_before_the_script_is_applied_still_writes_the_history() throws SQLException {
+        void an_outbox_that_starts_before_the_script_is_applied_sends_once_it_is() throws SQLException {
             DataSource database = new DriverManagerDataSource(load(9));
             try (JdbcMailOutbox outbox = MailOutbox.builder(database)
                             .gateway(new FakeGateway())
@@ -161,6 +163,12 @@ class StarterOnPostgresTest {
                             .skipMigrations()
                             .open();
                     Connection connection = Jdbc.begin(database)) {
+                assertThatThrownBy(() -> outbox.enqueue(connection, StoreFixture.welcome("early@mail.example")))
+                        .isInstanceOf(SQLException.class);
+                assertThat(Jdbc.query(connection, "select 1")).containsExactly("1");
+                connection.commit();
+
+                MailOutbox.builder(database).build().close();
                 UUID id = outbox.enqueue(connection, StoreFixture.welcome("new@mail.example"));
                 connection.commit();
 
