@@ -54,6 +54,13 @@ public record Remarks(BookingFacts facts, Texts texts) {
                 : List.of(texts.get("remark.substituting", teacher, regular));
     }
 
+    /** Like {@link #substituting}, for an email that names only what the booking's page does. */
+    public List<String> onlyThisDate(Resource resource, Slot slot) {
+        return substituting(resource, slot).isEmpty()
+                ? List.of()
+                : List.of(texts.get("remark.onlyThisDate", facts.teacher(resource, slot)));
+    }
+
     /** For the emails that list dates, which have no row for the place. */
     public List<String> teachersAndPlace(Resource resource, List<Slot> slots) {
         String place = place(resource, texts.locale());

@@ -96,7 +96,7 @@ public record BookingEmails(BookingFacts facts) {
         if (booking.state().isLive()) {
             sentences.addAll(remarks.newLength(resource, List.of(booking.slot())));
             sentences.addAll(remarks.teachers(resource, List.of(booking.slot())));
-            sentences.addAll(remarks.substituting(resource, booking.slot()));
+            sentences.addAll(remarks.onlyThisDate(resource, booking.slot()));
         }
         // A confirmation adds a calendar entry that later emails must update.
         // A request stays part of its series' one decision.

@@ -100,7 +100,10 @@ class OwnSituationTest extends ClockFixture {
             announce();
         }
         assertThat(email(ann, byEmailingTheDetails ? "booking-confirmed" : "details-changed"))
-                .contains("Sue Sub is substituting for Lee, the regular teacher.");
+                .contains(
+                        byEmailingTheDetails
+                                ? "Sue Sub is a substitute for this date."
+                                : "Sue Sub is substituting for Lee, the regular teacher.");
     }
 
     @Test
