@@ -33,6 +33,7 @@ import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.Result;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -62,9 +63,10 @@ record OverviewQuery(DSLContext db, Instant now) {
                 .flatMap(lane -> front(lane).stream())
                 .toList();
         // Each kind has its own limit, so that many rollbacks cannot hide a loss.
-        List<Dead> lost = latestDead(DSL.not(MysqlProvisional.REASONS.isRolledBack()));
-        List<Dead> dead = Stream.concat(lost.stream(), latestDead(MysqlProvisional.REASONS.isRolledBack()).stream())
-                .toList();
+        Condition isRolledBack = MysqlProvisional.REASONS.isRolledBack();
+        List<Dead> lost = latestDead(Lane.index(db), DSL.not(isRolledBack), EMAIL.NEXT_ATTEMPT_AT);
+        List<Dead> rolledBack = latestDead(MysqlProvisional.rollbackIndex(db), isRolledBack, EMAIL.ROLLED_BACK_AT);
+        List<Dead> dead = Stream.concat(lost.stream(), rolledBack.stream()).toList();
 
         List<Instant> waitingSince = queued.stream()
                 .filter(email -> !email.dueAt().isAfter(now))
@@ -90,15 +92,15 @@ record OverviewQuery(DSLContext db, Instant now) {
                 figures());
     }
 
-    private List<Dead> latestDead(Condition kind) {
+    private List<Dead> latestDead(Table<?> index, Condition kind, Field<Instant> diedAt) {
         return db.select(
                         EMAIL.ID,
                         MysqlProvisional.REASONS.name(),
                         EMAIL.NEXT_ATTEMPT_AT,
                         DSL.field(MysqlRestoreRepository.IS_SET_ASIDE))
-                .from(Lane.index(db))
+                .from(index)
                 .where(Lane.DEAD.hasEmail(), kind)
-                .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
+                .orderBy(diedAt.desc())
                 .limit(MOST)
                 .fetch(Records.mapping(Dead::new));
     }
