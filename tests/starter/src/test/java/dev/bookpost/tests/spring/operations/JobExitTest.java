@@ -12,7 +12,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** A job without a web server queues more emails than can be sent in the ten seconds of the default wait, and ends. */
 @Tag("full")
@@ -41,13 +45,44 @@ class JobExitTest extends SpringHost {
         assertThat(provider.accepted).hasSize(80);
     }
 
+    @EnableAsync
+    static class Newsletter {
+
+        @Async
+        public CompletableFuture<Void> send(JavaMailSender sender, String... recipients) {
+            Stream.of(recipients).forEach(recipient -> sender.send(message(recipient)));
+            return CompletableFuture.completedFuture(null);
+        }
+    }
+
+    @Test
+    void it_waits_for_those_of_an_async_method_whose_caller_has_just_committed() {
+        DataSourceTransactionManager manager = new DataSourceTransactionManager(pool);
+        start(
+                pool,
+                beans -> {
+                    beans.registerBean(DataSourceTransactionManager.class, () -> manager);
+                    beans.registerBean(Newsletter.class);
+                },
+                SLOWLY);
+
+        new TransactionTemplate(manager).executeWithoutResult(unused -> {
+            context.getBean(Newsletter.class)
+                    .send(context.getBean(JavaMailSender.class), recipients(80))
+                    .join();
+            assertThat(provider.accepted).isEmpty();
+        });
+        context.close();
+
+        assertThat(provider.accepted).hasSize(80);
+    }
+
     @Test
     void it_does_not_wait_for_all_those_of_others() {
         start(SLOWLY).send(message(ANN));
         awaitAccepted(1);
-        db.execute(
-                "update bookpost.email_history set due_at = due_at - interval '1 minute'"); // or the next could be its
-        // siblings
+        // Otherwise, the next emails could be its siblings.
+        db.execute("update bookpost.email_history set due_at = due_at - interval '1 minute'");
         db.execute(
                 "select bookpost.outbox_enqueue(n || '@mail.example', 'News', 'Hello') from generate_series(1, 1000) n");
 
