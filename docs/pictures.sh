@@ -5,5 +5,5 @@ root=$(cd "$(dirname "$0")/.." && pwd)
 folder=${1:-$root/target/pictures}
 mkdir -p "$folder"
 folder=$(cd "$folder" && pwd)
-"$root/bookpost" verify -DexcludedGroups= -Dtest=Pictures,FormPictures,StudioPagesTest,MovingInTest,TeacherBrowserTest,TourBrowserTest,LibraryConsoleBrowserTest,ProviderServiceTest -Dsurefire.failIfNoSpecifiedTests=false -Dpictures="$folder"
+"$root/bookpost" verify -DexcludedGroups= -Dtest=Pictures,FormPictures,StudioPagesTest,MovingInTest,FormsBrowserTest,TeacherBrowserTest,TourBrowserTest,LibraryConsoleBrowserTest,ProviderServiceTest -Dsurefire.failIfNoSpecifiedTests=false -Dpictures="$folder"
 echo "The pictures are in $folder"

@@ -17,11 +17,12 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Removes the classes and members of jOOQ that the library never uses from its shaded jar. The JVM would otherwise link thousands of
- * their default methods at each start. Every other entry keeps its bytes, order and time, so the build stays reproducible.
+ * their default methods at each start. Jackson loses only the names of its local variables. Every other entry keeps its bytes, order and time, so the build stays reproducible.
  */
 final class Shrink {
 
     private static final String JOOQ = "dev/bookpost/shaded/jooq/";
+    private static final String JACKSON = "dev/bookpost/shaded/jackson/";
     private static final short JAVA_21 = 65;
     private static final int VERSION_OFFSET = 6;
 
@@ -39,16 +40,18 @@ final class Shrink {
         // ProGuard's options cannot quote every path, so they name these system properties as <jar>, <jdk> and so on.
         Map<String, Path> files =
                 Map.of("jar", jar, "jdk", jdk, "used", used, "verified", verified, "rules", Path.of(arguments[1]));
-        String libraries = "-libraryjars <jdk> -libraryjars <jar>(!" + JOOQ + "**,dev/bookpost/shaded/**.class)";
+        String libraries = "-libraryjars <jdk> -libraryjars <jar>(!" + JOOQ + "**,!" + JACKSON
+                + "**,dev/bookpost/shaded/**.class)";
         runProGuard(
                 files,
-                "-injars <jar>(" + JOOQ + "**.class,!dev/bookpost/shaded/**,dev/bookpost/**.class)",
-                "-outjars <used>(" + JOOQ + "**)",
+                "-injars <jar>(" + JOOQ + "**.class," + JACKSON
+                        + "**.class,!dev/bookpost/shaded/**,dev/bookpost/**.class)",
+                "-outjars <used>(" + JOOQ + "**," + JACKSON + "**)",
                 libraries,
                 "-include <rules> -dontpreverify");
         // Shrinking drops the stack maps. Computing them for our own classes too would need all their dependencies.
         runProGuard(files, "-injars <used> -outjars <verified>", libraries, "-dontshrink -dontobfuscate");
-        replaceJooq(jar, verified, result);
+        replaceClasses(jar, verified, result);
         Files.move(result, jar, StandardCopyOption.REPLACE_EXISTING);
     }
 
@@ -95,13 +98,14 @@ final class Shrink {
         }
     }
 
-    private static void replaceJooq(Path jar, Path used, Path result) throws IOException {
+    private static void replaceClasses(Path jar, Path used, Path result) throws IOException {
         try (ZipFile whole = new ZipFile(jar.toFile());
                 ZipFile shrunk = new ZipFile(used.toFile());
                 ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(result))) {
             for (ZipEntry original : Collections.list(whole.entries())) {
                 String name = original.getName();
-                ZipFile source = name.startsWith(JOOQ) && name.endsWith(".class") ? shrunk : whole;
+                ZipFile source =
+                        (name.startsWith(JOOQ) || name.startsWith(JACKSON)) && name.endsWith(".class") ? shrunk : whole;
                 ZipEntry kept = source.getEntry(name);
                 if (kept != null) {
                     ZipEntry copy = new ZipEntry(name);

@@ -8,6 +8,9 @@
 # EnumSet and EnumMap call values(). ProGuard does not see that, as in jOOQ's parser.
 -keepclassmembers enum dev.bookpost.shaded.jooq.** { *; }
 
+# Jackson keeps every class and member.
+-keep class dev.bookpost.shaded.jackson.** { *; }
+
 # Only remove. Stack traces keep their names and line numbers. The names of local variables go.
 -keepnames class ** { *; }
 -keepattributes SourceFile,LineNumberTable,Signature,Exceptions

@@ -1,9 +1,8 @@
-@import dev.bookpost.domain.studio.text.Texts
 @import dev.bookpost.http.studio.pages.account.AccountPages.Account
 @param Account account
 !{var page = account.form().page();}
 !{var member = account.member();}
-!{var profile = account.part("profile");}
+!{var profile = account.savedProfile().refill(account.part("profile"));}
 !{var email = account.part("email");}
 !{var isRefused = email.fault("email") == null && account.refusedByMailbox();}
 !{var password = account.part("password");}
@@ -13,23 +12,25 @@
     <div class="line"><h1>${page.text("account")}</h1><form class="end" method="post" action="${page.base()}/sign-out"><button>${page.text("sign-out")}</button></form></div>
 
     @template.part(account = account, name = "profile", fields = @`
+      @template.seen(form = profile, saved = account.savedProfile())
       @template.field(id = "name", label = page.text("name"), value = profile.typedOr("name", member.name()), autocomplete = "name", fault = profile.fault("name"))
       @template.field(id = "phone", label = page.text("group.phone.optional"), type = "tel", value = profile.typedOr("phone", member.phone()), autocomplete = "tel", hint = page.text("account.phone.hint"), fault = profile.fault("phone"))
-      <div class="field"><label for="locale">${page.text("account.locale")}</label>
-        <select id="locale" name="locale">
-          @for(var locale : Texts.LANGUAGES)
-            <option value="${locale.getLanguage()}" lang="${locale.getLanguage()}" selected="${locale.equals(member.locale())}">${locale.getDisplayLanguage(locale)}</option>
-          @endfor
-        </select>
-      </div>
+      @template.language(form = profile, value = member.locale())
       @template.zone(page = page, value = profile.typedOr("timeZone", member.zone().getId()), hint = page.text("account.zone.hint", page.times(page.studio().zone()).place()), fault = profile.fault("timeZone"))
     `)
     @template.part(account = account, name = "email", fields = @`
+      @if(account.awaitsConfirmation())
+        <div class="panel wait stack tight">
+          <p>${page.text("account.email.pending")}<br><strong>${account.addressToConfirm()}</strong></p>
+          @if(!member.emailConfirmed())<p><a href="${page.base()}/new-link">${page.text("unconfirmed.again")}</a></p>@endif
+        </div>
+      @endif
       @template.field(id = "email", label = page.text("email"), type = "email", value = email.typedOr("email", member.email().value()), autocomplete = "email", fault = isRefused ? page.text("account.email.refused") : email.fault("email"))
       @template.field(id = "email-password", name = "password", label = page.text("password.now"), type = "password", autocomplete = "current-password", fault = email.fault("password"))
     `)
     @template.part(account = account, name = "reminders", fields = @`
-      <label class="check"><input type="checkbox" name="reminders" value="1" checked="${member.reminders()}">${page.text("account.reminders.wanted")}</label>
+      @template.seen(form = account.part("reminders"), saved = account.savedReminders())
+      <label class="check"><input type="checkbox" name="reminders" value="true" checked="${member.reminders()}">${page.text("account.reminders.wanted")}</label>
     `)
     @template.part(account = account, name = "password", fields = @`
       @template.field(id = "password", label = page.text("password.now"), type = "password", autocomplete = "current-password", fault = password.fault("password"))

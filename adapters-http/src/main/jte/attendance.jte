@@ -1,4 +1,5 @@
 @import dev.bookpost.domain.studio.booking.Attendance
+@import dev.bookpost.http.studio.pages.booking.AttendanceForm
 @import dev.bookpost.http.studio.pages.booking.BookingPages
 @param BookingPages.Booked booked
 @param String target = null
@@ -6,6 +7,7 @@
 !{var booking = booked.booking();}
 @if(page.runsDesk() && (booking.takesAttendance(page.now()) || booking.details().canBeWaived()))
   <form class="line" method="post" action="${target}">
+    @template.seen(form = booked.form(), saved = AttendanceForm.saved(page, booking))
     <input type="hidden" name="action" value="attendance">
     <input type="hidden" name="booking" value="${booking.id().toString()}">
     @if(booking.takesAttendance(page.now()))

@@ -48,7 +48,7 @@
           @if(moving != null)
             <p>${page.text("move.before", times.dayAndSpan(moving.booking().slot()))}</p>
           @endif
-          @if(course.isPresent())@template.coursetimes(course = course.get())@endif
+          @if(course.isPresent())@template.coursetimes(course = course.get(), others = course.get().otherTimes())@endif
           <p><a href="${page.base()}/resources/${resource.id().toString()}?day=${(gone ? page.now() : slot.start()).atZone(times.zone()).toLocalDate().toString()}${moving == null ? "" : "&move=" + moving.booking().id()}">${page.text("book.other")}</a></p>
         `)
         @if(moving == null)@template.description(text = page.text(resource.description()))@endif

@@ -146,7 +146,7 @@
           @if(booked.look() == Look.CONFIRMED && start.isAfter(page.now()))
             <div><dt>${page.text("booking.free")}</dt><dd>${cancelUntil.isAfter(page.now()) ? page.text("until", times.moment(cancelUntil, page.now())) : page.text("cancel.late")}</dd></div>
           @endif
-          <div><dt>${page.text(booked.isAhead() && state.holdUntil() != null ? "booking.asked" : "booking.made")}</dt><dd>${times.near(booking.createdAt(), page.now())}</dd></div>
+          <div><dt>${booked.creationText(summary.policy().terms())}</dt><dd>${times.near(booking.createdAt(), page.now())}</dd></div>
         </dl>
       </section>
     </div>

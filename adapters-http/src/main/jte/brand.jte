@@ -30,6 +30,7 @@
           </nav></div>
           @if(page.isForOperator())
             <form class="stack" method="post" action="#words" data-unsaved="${isSaved ? null : ""}">
+              @template.seen(form = form, saved = editor.savedWords(page.studio()))
               @template.field(id = "subject", label = page.text("texts.subject"), value = words.subject(), autocomplete = "off", fault = form.fault("subject"))
               @template.field(id = "first", label = page.text("texts.first"), value = words.first(), autocomplete = "off", large = true, fault = form.fault("first"))
               @template.field(id = "second", label = page.text("texts.second"), value = words.second(), autocomplete = "off", large = true, fault = form.fault("second"))
@@ -55,12 +56,13 @@
       <div class="ruled">
         <section class="split" id="look"><div class="stack tight"><h2>${page.text("look")}</h2><p class="soft small">${page.text("look.text")}</p></div>
           <form class="stack mid" method="post" action="#look" enctype="multipart/form-data" data-unsaved="${form.fields().containsKey("colour") ? "" : null}">
+            @template.seen(form = form, saved = editor.savedLook(page.studio()))
             @template.field(id = "colour", label = page.text("look.colour"), type = "color", value = form.typedOr("colour", brand.colour().code()), autocomplete = "off", hint = page.text("look.colour.hint", brand.colour().contrast(Colour.WHITE)), fault = form.fault("colour"))
             <div class="field"><label for="logo">${page.text("look.logo")}</label><div class="line"><img src="${page.logo()}" alt="${page.text("look.logo.now")}" height="40"></div>
               <input id="logo" name="logo" type="file" accept="image/png" data-most="${Branding.LARGEST_LOGO}" aria-invalid="${logoFault == null ? null : "true"}" autofocus="${logoFault != null}" aria-describedby="logo-hint">
               <p class="${logoFault == null ? "hint" : "err"}" id="logo-hint">${logoFault == null ? page.text("look.logo.hint") : logoFault}</p></div>
             @if(brand.logo() != null)
-              <label class="check"><input type="checkbox" name="noLogo" value="1">${page.text("look.logo.remove")}</label>
+              <label class="check"><input type="checkbox" name="noLogo" value="1" checked="${form.has("noLogo")}">${page.text("look.logo.remove")}</label>
             @endif
             @for(var locale : Texts.LANGUAGES.reversed())
               !{var field = "footer." + locale.getLanguage();}

@@ -2,7 +2,8 @@
 @param CourseView course
 !{var page = course.page();}
 !{var offer = course.offer();}
-@if(!offer.others().isEmpty() || !course.otherTimes().isEmpty())
+!{var times = course.otherTimes();}
+@if(!offer.others().isEmpty() || !times.isEmpty())
   <section class="panel stack">
     <h2>${page.text("course.rest")}</h2>
     @if(!offer.others().isEmpty())
@@ -12,6 +13,6 @@
         <form class="stack tight mid" method="post" action="${course.link(offer.available().getFirst())}">@template.coursebutton(offer = offer)</form>
       @endif
     @endif
-    @template.coursetimes(course = course)
+    @template.coursetimes(course = course, others = times)
   </section>
 @endif

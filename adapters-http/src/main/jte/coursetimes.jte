@@ -1,6 +1,8 @@
+@import dev.bookpost.domain.studio.time.Slot
 @import dev.bookpost.http.studio.pages.booking.CourseView
+@import java.util.List
 @param CourseView course
-!{var others = course.otherTimes();}
+@param List<Slot> others
 @if(!others.isEmpty())
   <p>${course.page().text("course.times")}</p>
   <ul class="line">

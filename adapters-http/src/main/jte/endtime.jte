@@ -10,6 +10,7 @@
   <div class="pair">
     @template.chosen(page = page, resource = visit.resource(), slot = visit.booking().slot())
     <form class="stack" method="post">
+      @template.seen(form = form, saved = view.time().saved())
       <p>${page.text("group.member")}: <strong>${page.name(visit.member())}</strong></p>
       @if(form.fault("again") != null)
         <p class="panel wait" role="alert">${form.fault("again")}</p>

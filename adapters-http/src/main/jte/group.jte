@@ -1,5 +1,6 @@
 @import dev.bookpost.http.studio.pages.Pages
 @import dev.bookpost.http.studio.pages.desk.ClassList
+@import dev.bookpost.http.studio.pages.desk.TeacherForm
 @param ClassList group
 !{var page = group.form().page();}
 !{var resource = group.resource();}
@@ -84,7 +85,9 @@
       @if(group.isOpenLesson() && !group.teacher().name().isEmpty())
         <form class="panel stack" method="post" action="${group.link()}">
           <h2>${page.text("substitute")}</h2>
-          @template.input(form = group.form(), id = "teacher", label = page.text("setting.teacher"), value = group.teacher().name(),
+          !{var saved = TeacherForm.saved(page, group.teacher().name());}
+          @template.seen(form = group.form(), saved = saved)
+          @template.input(form = saved.refill(group.form()), id = "teacher", label = page.text("setting.teacher"), value = group.teacher().name(),
               hint = page.text("substitute.hint"))
           <div><button name="action" value="substitute">${page.text("substitute.save")}</button></div>
         </form>

@@ -7,6 +7,16 @@
 !{var choices = input.choices();}
 <section class="stack">
   <h2>${page.text("import.columns")}</h2>
+  <div class="field">
+    <label for="encoding">${page.text("import.encoding")}</label>
+    <input type="hidden" name="readAs" value="${input.encoding().chosen()}">
+    <select id="encoding" name="encoding" aria-describedby="encoding-hint">
+      @for(var example : input.encoding().examples().entrySet())
+        <option value="${example.getKey()}" selected="${example.getKey() == input.encoding().chosen()}">${page.join(input.encoding().name(example.getKey()), example.getValue())}</option>
+      @endfor
+    </select>
+    <p class="hint" id="encoding-hint">${page.text("import.encoding.hint")}</p>
+  </div>
   <table>
     <thead><tr><th>${page.text("import.column")}</th><th class="attendee">${page.text("import.meaning")}</th></tr></thead>
     <tbody>

@@ -1,4 +1,5 @@
 @import dev.bookpost.application.studio.importing.ImportPlan
+@import dev.bookpost.http.studio.pages.memberdirectory.ImportForm
 @import dev.bookpost.http.studio.pages.memberdirectory.ImportPreview
 @param ImportPreview view
 !{var page = view.form().page();}
@@ -7,13 +8,14 @@
   <form class="stack loose" method="post" action="?update=1">
     <input type="hidden" name="file" value="${view.file()}">
     <input type="hidden" name="seen" value="${view.input().fingerprint()}">
+    @if(plan != null)<input type="hidden" name="changes" value="${ImportForm.changedMembers(plan)}">@endif
     @for(var answer : view.answersElsewhere().entrySet())
       <input type="hidden" name="line${answer.getKey()}" value="${answer.getValue()}">
     @endfor
     @for(var answer : view.passesElsewhere().entrySet())
       <input type="hidden" name="pass${answer.getKey()}" value="${answer.getValue().toString()}">
     @endfor
-    @if(view.unsaved())<p class="panel wait" role="alert">${page.text("import.unsaved")}</p>@endif
+    @if(view.unsaved())<p class="panel wait" role="alert">${view.whyUnsaved()}</p>@endif
     @if(!view.errors().isEmpty())
       <div class="panel bad stack tight" role="alert">
         <strong>${page.text("import.errors")}</strong>

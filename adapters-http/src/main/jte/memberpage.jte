@@ -34,8 +34,9 @@
                 </td>
                 <td>
                   @if(mail.state() == MailState.DEAD)
-                    <span class="state bad">@template.icon(name = "alert")${page.text("members.mail.failed")}</span>
-                    <small>${page.text("members.mail." + Look.of(mail, page.now()))}</small>
+                    !{var look = Look.of(mail, page.now());}
+                    <span class="state bad">@template.icon(name = "alert")${page.text(look == Look.MAYBE_SENT ? "look.MAYBE_SENT" : "members.mail.failed")}</span>
+                    <small>${page.text("members.mail." + look)}</small>
                   @else
                     @template.outbox.state(words = ServiceConsole.wordsOf(page), email = new EmailStatus(mail, entry.delivery()))
                   @endif
@@ -56,7 +57,7 @@
         <h2>${page.text("passes")}</h2>
         @template.passes(page = page, passes = view.passes(), actions = pass -> @`
           @if(page.runsDesk() && !pass.pass().revoked())
-            @template.passedit(form = view.editForm(pass), pass = pass, resources = view.resourcesFor(pass), open = view.isOpen(pass))
+            @template.passedit(form = view.editForm(pass), saved = view.savedPass(pass), pass = pass, resources = view.resourcesFor(pass), open = view.isOpen(pass))
           @endif
         `)
         @if(page.runsDesk())@template.passform(view = view)@endif
@@ -64,6 +65,7 @@
       @if(view.canEdit())
         <form class="stack" method="post">
           <h2>${page.text("members.profile")}</h2>
+          @template.seen(form = form, saved = view.savedProfile())
           @template.input(form = form, id = "name", label = page.text("name"), value = member.name())
           @if(view.ownsAddress())
             <p class="${form.fault("email") == null ? "hint" : "err"}">${page.text("fault.email.owned")}</p>

@@ -1,3 +1,4 @@
+@import dev.bookpost.http.studio.pages.booking.BookedTime
 @import dev.bookpost.http.studio.pages.booking.BookingPages
 @import dev.bookpost.http.studio.pages.booking.ConsentFields
 @import java.util.List
@@ -5,6 +6,7 @@
 @param boolean late
 !{var page = moving.page();}
 !{var consent = new ConsentFields(moving.form());}
+@template.seen(form = moving.form(), saved = BookedTime.of(moving).saved())
 <input type="hidden" name="lateDates" value="${consent.lateDates(late)}">
 @if(!moving.isOwn())
   <fieldset class="stack question">

@@ -9,6 +9,6 @@
   <form class="stack mid" method="post" action="#part-${name}">
     @template.problem(form = account.part(name))
     ${fields}
-    <div class="line"><button class="${css}" name="part" value="${name}">${page.text("account." + name + ".button")}</button>@if(account.done().equals(name))<span class="state ok" role="status">@template.icon(name = "ok")${page.text("account." + name + ".done")}</span>@endif</div>
+    <div class="line"><button class="${css}" name="part" value="${name}">${page.text("account." + name + ".button")}</button>@if(account.done().equals(name))<span class="state ok" role="status">@template.icon(name = "ok")${page.text(account.doneKey())}</span>@endif</div>
   </form>
 </section>

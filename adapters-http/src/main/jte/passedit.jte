@@ -1,6 +1,7 @@
 @import dev.bookpost.http.studio.pages.Form
 @import dev.bookpost.http.studio.pages.PassRow
 @param Form form
+@param dev.bookpost.http.studio.pages.SavedValues saved
 @param PassRow pass
 @param java.util.List<dev.bookpost.domain.studio.booking.Resource> resources
 @param boolean open
@@ -10,6 +11,7 @@
   <div class="stack">
     <form class="stack" method="post" action="?">
       <input type="hidden" name="pass" value="${pass.id()}">
+      @template.seen(form = form, saved = saved)
       @template.passterms(form = form, suffix = "-" + pass.id(), visits = page.text("pass.visits.total"))
       @template.passresources(form = form, resources = resources)
       <div><button class="go" name="action" value="edit">${page.text("pass.save")}</button></div>

@@ -10,3 +10,9 @@
         value = form.typed(name), autocomplete = "off", fault = form.fault(name))
   @endfor
 </div>
+@if(form.fault("expired") != null)
+  <div class="panel wait stack tight" role="alert">
+    <p>${form.fault("expired")}</p>
+    <label class="check"><input type="checkbox" name="expired" value="${form.typed("validUntil")}" autofocus>${form.page().text("pass.expired.accept")}</label>
+  </div>
+@endif

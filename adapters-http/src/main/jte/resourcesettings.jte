@@ -1,4 +1,3 @@
-@import dev.bookpost.application.studio.resource.ResourceForm
 @import dev.bookpost.domain.studio.text.Texts
 @import dev.bookpost.http.studio.pages.ResourceDays
 @import dev.bookpost.http.studio.pages.settings.SettingsPages.Settings
@@ -9,7 +8,7 @@
 !{var resource = settings.resources().getFirst();}
 !{var isNew = resource.id() == null;}
 !{var title = isNew ? page.text("settings.new") : page.text(resource.name());}
-@template.settings(settings = settings, version = ResourceForm.of(resource).hashCode(), title = title, closures = page.text("settings.closures"), head = @`
+@template.settings(settings = settings, title = title, closures = page.text("settings.closures"), head = @`
   <a class="back" href="${page.base()}/studio/resources">@template.icon(name = "left")${page.text("nav.resources")}</a>
   <div class="line"><h1>${title}</h1>@if(!isNew)<a class="end" href="${page.base()}/resources/${resource.id().toString()}">${page.text("settings.member")}</a>@endif</div>
   @if(!isNew)
@@ -20,10 +19,21 @@
   @if(!obstacle.isEmpty() && form.faults().isEmpty())<p class="panel wait">${obstacle}</p>@endif
   @template.leftbehind(page = page, resource = resource, left = settings.leftBehind())
   @for(var offer : settings.passOffers())
-    <form class="panel stack" method="post" action="${page.base()}/studio/resources/${resource.id().toString()}/passes">
-      <p>${page.text("settings.passes", offer.passes(), new ResourceDays(page, offer.earlier()).nameWithDays())}</p>
-      <div><button name="from" value="${offer.earlier().id().toString()}">${page.text("settings.passes.button")}</button></div>
-    </form>
+    @if(offer.passes() > 0)
+      <form class="panel stack" method="post" action="${page.base()}/studio/resources/${resource.id().toString()}/passes">
+        <p>${page.text("settings.passes", offer.passes(), new ResourceDays(page, offer.earlier()).nameWithDays())}</p>
+        <div><button name="from" value="${offer.earlier().id().toString()}">${page.text("settings.passes.button")}</button></div>
+      </form>
+    @endif
+    @if(!offer.endingEarly().isEmpty())
+      !{var times = page.times(resource.rules().zone());}
+      <div class="panel wait stack tight">
+        <p>${page.text("settings.passes.early", offer.endingEarly().size(), page.withYear(times.day(offer.start().atStartOfDay(times.zone()).toInstant()), offer.start()))}</p>
+        <ul class="line">
+          @for(var holder : offer.endingEarly())<li><a href="${page.link(holder)}">${page.name(holder)}</a></li>@endfor
+        </ul>
+      </div>
+    @endif
   @endfor
 `, above = @`
   @if(isNew)

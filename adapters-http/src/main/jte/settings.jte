@@ -2,7 +2,6 @@
 @import dev.bookpost.http.studio.pages.settings.SettingsPages.Settings
 @import gg.jte.Content
 @param Settings settings
-@param int version
 @param String title
 @param Content head
 @param Content list = null
@@ -12,7 +11,6 @@
 !{var form = settings.form();}
 !{var page = form.page();}
 !{var warnings = new SaveWarnings(form);}
-!{var outdated = form.fault("seen");}
 !{Content saved = @`<p class="state ok" role="status">@template.icon(name = "ok")${page.text("settings.saved")}</p>`;}
 !{Content fields = @`
   <div class="pair">
@@ -28,16 +26,14 @@
     <div class="stack">
       ${head}
       @if("all".equals(settings.saved()))${saved}@endif
-      @if(outdated != null)
-        <p class="panel wait" role="alert">${outdated}</p>
-      @elseif(!warnings.value().isEmpty())
+      @if(!warnings.value().isEmpty())
         <div class="panel wait stack" role="alert">
           <h2>${page.text("warning.title")}</h2>
           @for(var text : warnings.texts())<p>${text}</p>@endfor
           @if(form.has("remove"))<input type="hidden" form="settings" name="remove" value="${form.typed("remove")}">@endif
           <div class="line"><button class="danger" form="settings" name="accepted" value="${warnings.value()}">${page.text("warning.accept")}</button><a href="?">${page.text("settings.leave")}</a></div>
         </div>
-      @elseif(!form.faults().isEmpty())
+      @elseif(!form.faults().isEmpty() && !settings.values().isOutdated(form))
         <div class="panel bad line" role="alert"><p><strong>${page.text("settings.unsaved")}</strong> ${page.text("settings.correct", form.faults().size())}</p>
           @for(var field : form.invalidFields())
             !{var label = page.text("setting." + field);}
@@ -50,7 +46,7 @@
     @if(page.isForOperator())
       <form class="stack loose" method="post" action="?" id="settings">
         <button class="hide" tabindex="-1" aria-hidden="true">${page.text("settings.save")}</button><%-- what the Enter key presses; else it would remove a closure --%>
-        <input type="hidden" name="seen" value="${form.typed("seen").isEmpty() || outdated != null ? String.valueOf(version) : form.typed("seen")}" autocomplete="off">
+        @template.seen(form = form, saved = settings.values())
         ${fields}
         <div class="line"><button class="go">${page.text("settings.save")}</button><a class="btn" href="${page.base()}/studio/resources">${page.text("settings.leave")}</a></div>
       </form>

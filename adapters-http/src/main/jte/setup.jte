@@ -1,8 +1,10 @@
+@import dev.bookpost.http.studio.pages.settings.SaveWarnings
 @import dev.bookpost.http.studio.pages.settings.SetupPages
 @import dev.bookpost.http.studio.pages.settings.SetupPages.Step
 @param SetupPages.View view
-!{var form = view.form();}
+!{var form = view.savedStudio().refill(view.form());}
 !{var page = form.page();}
+!{var warnings = new SaveWarnings(form);}
 @template.layout(page = page, title = view.text(""), script = "setup.js", content = @`
   <div class="stack loose narrow">
     <div class="stack tight">
@@ -11,7 +13,7 @@
       <p>${view.text(".text")}</p>
     </div>
     @template.problem(form = form)
-    <form class="stack" method="post">
+    <form class="stack" id="setup" method="post">
       @if(view.step() == Step.EMAIL)
         <p><strong>${page.member().get().email().value()}</strong></p>
         @if(view.test() != null)
@@ -23,6 +25,7 @@
         <button class="${view.testPassed() ? "full" : "go full"}">${page.text("relay.test")}</button>
         <a class="${view.testPassed() ? "btn go full" : "btn full"}" href="${page.base()}/setup/done">${page.text("setup.finish")}</a>
       @else
+        @if(view.step() == Step.STUDIO)@template.seen(form = form, saved = view.savedStudio())@endif
         @template.field(id = "name", label = view.text(".name"), value = form.typed("name"), autocomplete = "off",
             fault = form.fault("name"))
         @if(view.step() == Step.OPERATOR)
@@ -53,5 +56,12 @@
         <button class="go full">${page.text("setup.next")}</button>
       @endif
     </form>
+    @if(!warnings.value().isEmpty())
+      <div class="panel wait stack" role="alert" tabindex="-1" autofocus>
+        <h2>${page.text("warning.title")}</h2>
+        @for(var text : warnings.texts())<p>${text}</p>@endfor
+        <div class="line"><button class="danger" form="setup" name="accepted" value="${warnings.value()}">${page.text("warning.accept")}</button></div>
+      </div>
+    @endif
   </div>
 `)

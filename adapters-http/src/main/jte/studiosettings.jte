@@ -1,4 +1,3 @@
-@import dev.bookpost.application.studio.resource.StudioForm
 @import dev.bookpost.http.studio.pages.EmbeddedTimetable
 @import dev.bookpost.http.studio.pages.ResourceDays
 @import dev.bookpost.http.studio.pages.settings.SettingsPages.Settings
@@ -6,7 +5,7 @@
 !{var form = settings.form();}
 !{var page = form.page();}
 !{var path = page.base() + "/studio/resources/";}
-@template.settings(settings = settings, version = StudioForm.of(page.studio()).hashCode(), title = page.text("settings.title"), closures = page.text("settings.closures.all"), head = @`
+@template.settings(settings = settings, title = page.text("settings.title"), closures = page.text("settings.closures.all"), head = @`
   <div class="line"><h1>${page.text("settings.title")}</h1>@if(page.isForOperator())<a class="btn go end" href="${path}new">${page.text("settings.add")}</a>@endif</div>
   <p class="line"><a href="#studio">${page.text("settings.studio.link")}</a><a href="#closures">${page.text("setting.closures")}</a></p>
 `, list = @`

@@ -37,7 +37,7 @@
         <tbody>
           @for(var row : check.rows())
             !{var isSkipped = row.objection() != null;}
-            <tr><td>@template.outbox.recipient(visit = visit, mail = row.email(), name = row.name(), subject = row.subject())</td><td><span class="state ${isSkipped ? "off" : action.sends() ? "ok" : "bad"}">@template.outbox.icon(name = isSkipped || !action.sends() ? "x" : "ok")${words.text(isSkipped ? "check.skip" : "check." + action.word() + ".one")}</span>@if(isSkipped)<small>${row.objection()}</small>@endif</td><td class="num opt">${words.recent(row.email().enqueuedAt())}</td></tr>
+            <tr><td>@template.outbox.recipient(visit = visit, mail = row.email(), name = row.name(), subject = row.subject())</td><td><span class="state ${isSkipped ? "off" : action.sends() ? "ok" : "bad"}">@template.outbox.icon(name = isSkipped || !action.sends() ? "x" : "ok")${words.text(isSkipped ? "check.skip" : "check." + action.word() + ".one")}</span>@if(isSkipped)<small>${row.objection()}</small>@elseif(row.copyAddress() != null)<small>${words.text("check.corrected", row.copyAddress())}</small>@endif</td><td class="num opt">${words.recent(row.email().enqueuedAt())}</td></tr>
           @endfor
       </tbody></table></section>
   @endif

@@ -23,7 +23,7 @@
     <form class="line" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
       <input type="hidden" name="copies" value="${related.copyCount()}"><input type="hidden" name="open" value="${String.valueOf(loss.isOpen())}">
       @template.outbox.twice(shown = shown)
-      <button name="do" value="copy">${words.text("resend.button")}</button>
+      <button name="do" value="copy">${shown.correctedAddress() == null ? words.text("resend.button") : words.text("resend.button.to", shown.correctedAddress())}</button>
       @if(shown.email().mail().finishedAt() == null)<span class="soft small">${words.text("resend.dead")}</span>@endif
     </form>
   @elseif(resend.refusal() != null && shown.requeueAction().isEmpty())

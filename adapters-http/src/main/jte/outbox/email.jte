@@ -11,7 +11,10 @@
 !{var advice = shown.advice();}
 !{var explanation = shown.email().loss().bounce().explanation();}
 !{var booking = visit.host().bookingOf(mail);}
-<div class="stack loose">
+!{var refresh = shown.refreshLink();}
+<p class="panel bad banner" id="offline" role="alert" hidden>${words.text("console.offline")}</p>
+<div class="stack loose" id="email" hx-get="${refresh}" hx-trigger="${refresh == null ? null : "every 3s"}" hx-select="#email" hx-swap="outerHTML">
+  @if(shown.isPaused())@template.outbox.paused(visit = visit)@endif
   <a class="back" href="${visit.link("/mails")}${visit.search().queryString()}">@template.outbox.icon(name = "left")${words.text("console.mails")}</a>
   <div class="stack tight"><p>@template.outbox.state(words = words, email = shown.email())</p>
     <h1>${shown.subject() != null ? shown.subject() : words.title(mail.kind())}</h1>

@@ -67,7 +67,8 @@
           <p>${note}</p>
         @endfor
         @if(panel.offersRetry())
-          <form method="post" action="${visit.home()}">@template.outbox.hidden(visit = visit)<button class="go" id="resume" name="do" value="resume">${words.text(stats.paused() ? "console.resume" : "console.retry")}</button></form>
+          !{var action = stats.paused() ? "resume" : "retry";}
+          <form method="post" action="${visit.home()}">@template.outbox.hidden(visit = visit)<button class="go" id="${action}" name="do" value="${action}">${words.text("console." + action)}</button></form>
         @endif
       </div>
       @for(var origin : figures.origins().origins())
@@ -83,6 +84,12 @@
           <p>${words.text("alert.failing.do")}</p>
         </section>
       @endif
+      @for(var webhook : overview.refusingWebhooks())
+        <section class="panel wait stack" id="webhook-${webhook.provider().id()}"><p class="state">@template.outbox.icon(name = "alert")${words.text("console.webhook")}</p>
+          <h2>${words.text("console.webhook.refused", webhook.provider().title())}</h2>
+          <p>${words.text("console.webhook.do", webhook.provider().title(), webhook.setting(), words.recent(webhook.refusedAt()))}</p>
+        </section>
+      @endfor
       @if(figures.mailboxFailure().isPresent())
         !{var failure = figures.mailboxFailure().get();}
         <section class="panel wait stack" id="mailbox"><p class="state">@template.outbox.icon(name = "alert")${words.text("console.mailbox")}</p>
@@ -109,8 +116,8 @@
       @template.outbox.providers(words = words, providers = figures.providers())
     @endif
     <dl class="stats"><div><dt>${words.text("console.waiting")}</dt><dd>${words.number(now.waiting())}</dd>@if(overview.hasScheduled())<dd class="remark">${words.text("console.waiting.means")}</dd>@endif</div><div><dt>${words.text("console.oldest")}</dt><dd>${words.duration(now.oldestSeconds())}</dd></div><div><dt>${words.text("console.retried")}</dt><dd>${words.number(now.retrying())}</dd></div><div><dt>${words.text("console.dead")}</dt><dd><a id="dead" href="${visit.link("/mails")}?state=DEAD">${words.number(stats.dead())}</a></dd></div><div><dt>${words.text("group.UNDELIVERED")}</dt><dd><a id="undelivered" href="${visit.link("/mails")}?state=UNDELIVERED">${overview.seesBounces() || open.undeliveredCount() > 0 ? words.number(open.undeliveredCount()) : words.text("console.bounces.unknown")}</a></dd></div></dl>
-    @if(!overview.seesBounces())
-      <p class="soft" id="no-bounces">${words.text("console.bounces.unseen")} ${overview.howToSeeBounces()}</p>
+    @if(overview.whyBouncesAreUnknown().isPresent())
+      <p class="soft" id="no-bounces">${overview.whyBouncesAreUnknown().get()}</p>
     @endif
     <figure class="chart stack tight">
       <figcaption class="line"><h2>${words.text("console.minutes")}</h2><span class="soft small end">${words.text("console.chart", chart.peak())}</span></figcaption>

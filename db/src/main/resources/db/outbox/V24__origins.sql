@@ -1,6 +1,9 @@
 -- The setup that queued an email, and so sends it. "-" stands for none, which lets any sender take the email.
 alter table email_outbox add column if not exists origin text collate "C" not null default '-';
 
+-- A copy is sent by the setup that queued its original.
+alter table email_kept add column if not exists origin text collate "C" not null default '-';
+
 -- A claim reads the due emails of its own origins, however many others are due. COALESCE makes conditions that fit no other index.
 drop index if exists email_outbox_urgent_claim;
 create index email_outbox_urgent_claim on email_outbox (origin, next_attempt_at, seq)

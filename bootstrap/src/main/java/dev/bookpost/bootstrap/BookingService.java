@@ -79,6 +79,7 @@ final class BookingService {
         running.every(Duration.ofSeconds(15), useCases.announcements()::sendDue);
         running.every(Duration.ofMinutes(1), useCases.resources()::returnClosedVisits);
         running.every(Duration.ofHours(1), useCases.accounts()::forget);
+        running.every(Duration.ofMinutes(1), useCases.sentForms()::removeExpired);
         running.every(Duration.ofHours(1), useCases.calls()::cleanUp);
         running.every(Duration.ofHours(1), useCases.events()::removeExpired);
         settings.eventWebhook.open(clock).map(running::add).ifPresent(this::startWebhook);

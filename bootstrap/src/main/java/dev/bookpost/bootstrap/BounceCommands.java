@@ -7,8 +7,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.bounces.RecordBounceUseCase;
 import dev.bookpost.application.studio.booking.Reminders;
 import dev.bookpost.application.studio.member.Accounts;
+import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.bounces.BounceReport;
 import dev.bookpost.domain.outbox.bounces.BounceRepository;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.persistence.studio.Database;
 import dev.bookpost.smtp.outbox.bounces.BounceParser;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -55,11 +58,19 @@ final class BounceCommands {
 
     static RecordBounceUseCase useCase(Database database, BounceRepository bounces, Clock clock) {
         if (database.schema() != null) { // an embedded outbox has no members
-            return new RecordBounceUseCase(bounces, address -> {});
+            return new RecordBounceUseCase(bounces);
         }
         Accounts accounts =
                 new Accounts(database.transactions(() -> {}), new Reminders(clock), new Argon2Passwords(), clock);
-        return new RecordBounceUseCase(bounces, accounts::stopReminders);
+        return new RecordBounceUseCase(bounces, news -> {
+            List<UUID> complained = news.stream()
+                    .filter(bounce -> bounce.type() == BounceType.COMPLAINT && bounce.isVerified())
+                    .map(NewBounce::emailId)
+                    .toList();
+            // First, because a recorded report is never handled again.
+            bounces.find(complained).values().forEach(email -> accounts.stopReminders(email.recipient()));
+            return bounces.add(news);
+        });
     }
 
     @Command(

@@ -10,6 +10,7 @@ import dev.bookpost.domain.studio.member.Token;
 import dev.bookpost.http.server.Limits.Limit;
 import io.javalin.http.Context;
 import java.time.Instant;
+import java.util.function.Consumer;
 
 /** What strangers could abuse, as often as it is allowed. The API and the pages both come here. */
 public record LimitedMembers(Members members, Accounts accounts, Limits limits) {
@@ -51,8 +52,12 @@ public record LimitedMembers(Members members, Accounts accounts, Limits limits) 
 
     /** It can rewrite every reminder of the member. */
     public Member change(Context ctx, Member member, Profile profile) {
+        return change(ctx, member, profile, present -> {});
+    }
+
+    public Member change(Context ctx, Member member, Profile profile, Consumer<Member> check) {
         limits.countBooking(ctx, member, false);
-        return accounts.change(member, profile);
+        return accounts.change(member, profile, check);
     }
 
     public void changeEmail(Context ctx, Member member, String email, String password) {

@@ -15,6 +15,7 @@ import io.javalin.validation.ValidationError;
 import io.javalin.validation.ValidationException;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
+import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.UnsupportedCharsetException;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
@@ -36,6 +37,7 @@ record Refusals(ErrorPages pages) {
         routes.exception(Refusal.class, (refusal, ctx) -> answer(ctx, refusal));
         routes.exception(ValidationException.class, (invalid, ctx) -> answer(ctx, refusalOf(invalid, ctx)));
         routes.exception(UnsupportedCharsetException.class, (e, ctx) -> answer(ctx, new Refusal(Code.INVALID_REQUEST)));
+        routes.exception(IllegalCharsetNameException.class, (e, ctx) -> answer(ctx, new Refusal(Code.INVALID_REQUEST)));
         routes.exception(ServletException.class, this::answerFailedTransfer);
         routes.exception(IOException.class, this::answerFailedTransfer);
         routes.exception(MethodNotAllowedResponse.class, (e, ctx) -> answer(

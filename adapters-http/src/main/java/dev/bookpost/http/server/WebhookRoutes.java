@@ -18,6 +18,7 @@ public record WebhookRoutes(ReceiveEventsUseCase events) implements HttpExtensio
     private void receive(Context ctx) {
         switch (events.receive(ctx.pathParam("provider"), ctx::header, ctx.bodyInputStream())) {
             case STORED -> ctx.status(200);
+            case UNREADABLE -> throw new Refusal(Code.INVALID_REQUEST);
             case NOT_AUTHENTIC -> throw new Refusal(Code.UNAUTHENTICATED);
             case NOT_CONFIGURED -> throw new Refusal(Code.NOT_FOUND);
             case TOO_LARGE -> throw new Refusal(Code.PAYLOAD_TOO_LARGE);

@@ -21,6 +21,7 @@ import dev.bookpost.http.studio.api.ResourceApi;
 import dev.bookpost.http.studio.api.StudioApi;
 import dev.bookpost.http.studio.pages.PageFeatures;
 import dev.bookpost.http.studio.pages.Pages;
+import dev.bookpost.http.studio.pages.RepeatedForms;
 import dev.bookpost.http.studio.pages.account.AccountPages;
 import dev.bookpost.http.studio.pages.account.FeedPages;
 import dev.bookpost.http.studio.pages.account.MailLinkPages;
@@ -106,6 +107,7 @@ public final class StudioRoutes {
             }
         });
         routes.before(pages::refuseOtherSites);
+        new RepeatedForms(pages, BrandPages.MOST_BYTES).addTo(routes);
     }
 
     private void addApi(RoutesConfig routes) {

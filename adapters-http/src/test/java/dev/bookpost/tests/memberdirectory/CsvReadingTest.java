@@ -1,6 +1,5 @@
 package dev.bookpost.tests.memberdirectory;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,8 +8,6 @@ import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.http.studio.csv.ColumnMeaning;
 import dev.bookpost.http.studio.csv.CsvTable;
 import dev.bookpost.http.studio.csv.MemberReader;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.Charset;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How headings and cells are read, without a database. */
 class CsvReadingTest {
-    private static List<String> read(byte[] file) {
+    private static List<String> read(String file) {
         return new MemberReader(new CsvTable(file).withoutInferredColumns())
                 .read(null).lines().stream()
                         .filter(row -> row.kind() != ImportLine.LineType.HEADING)
@@ -56,29 +53,21 @@ class CsvReadingTest {
             Name,E-mail 1 - Label,E-mail 1 - Value,E-mail 2 - Value,Phone 1 - Value/Ann,Home,a@x.example ::: b@x.example,c@x.example,010-1 ::: 010-2 | Ann + a@x.example + 010-1
             """)
     void columns_are_read_as_meant(String csv, String members) {
-        assertThat(read(csv.replace('/', '\n').getBytes(UTF_8))).containsExactly(members.split("/"));
-    }
-
-    @Test
-    void one_line_in_another_encoding_does_not_damage_the_rest() {
-        ByteArrayOutputStream file = new ByteArrayOutputStream();
-        file.writeBytes("Name\nJosé\n".getBytes(UTF_8));
-        file.writeBytes("Müller\n".getBytes(Charset.forName("windows-1252")));
-        assertThat(read(file.toByteArray())).containsExactly("José", "Müller");
+        assertThat(read(csv.replace('/', '\n'))).containsExactly(members.split("/"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"\"\n\",,,,,,,,,", "\"\"\n"})
     void an_oversized_record_is_refused_even_if_its_lines_are_short(String part) {
         String record = part.contains(",") ? part.repeat(20_000) : "\"" + part.repeat(100_000) + "\"";
-        assertThatThrownBy(() -> read(("Name,Note\nAnn," + record).getBytes(UTF_8)))
+        assertThatThrownBy(() -> read("Name,Note\nAnn," + record))
                 .isInstanceOfSatisfying(
                         Refusal.class,
                         refusal -> assertThat(refusal.faults().values()).containsExactly("fault.csv.record|2|1|"));
     }
 
     private static Stream<ImportLine.Balance> balances(String rows) {
-        byte[] file = ("Name;Phone;Visits left;Expires\n" + rows).getBytes(UTF_8);
+        String file = "Name;Phone;Visits left;Expires\n" + rows;
         return new MemberReader(new CsvTable(file))
                 .read(null).lines().stream().flatMap(line -> line.balances().stream());
     }
@@ -164,7 +153,7 @@ class CsvReadingTest {
             """)
     void a_heading_about_passes_is_read_by_its_words_if_its_cells_agree(
             String headings, String cells, String meanings) {
-        CsvTable table = new CsvTable(("Name," + headings + "\nAnn," + cells).getBytes(UTF_8));
+        CsvTable table = new CsvTable("Name," + headings + "\nAnn," + cells);
 
         assertThat(table.columns().stream().skip(1).map(column -> column.guess().name()))
                 .containsExactly(meanings.split(" "));
@@ -173,8 +162,8 @@ class CsvReadingTest {
 
     @Test
     void a_list_that_is_read_without_balances_infers_no_pass_columns() {
-        CsvTable table = new CsvTable("Name,Punches remaining,Activation Date\nAnn,5,03/04/2027".getBytes(UTF_8))
-                .withoutInferredColumns();
+        CsvTable table =
+                new CsvTable("Name,Punches remaining,Activation Date\nAnn,5,03/04/2027").withoutInferredColumns();
 
         assertThat(table.columns())
                 .filteredOn(column -> column.guess() == ColumnMeaning.IGNORED)

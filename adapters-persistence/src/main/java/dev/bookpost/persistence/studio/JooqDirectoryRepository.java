@@ -136,4 +136,9 @@ public record JooqDirectoryRepository(DSLContext db) implements DirectoryReposit
         String[] values = members.stream().map(value).toArray(String[]::new);
         return DSL.val(values);
     }
+
+    @Override
+    public String plainSpelling(String word) {
+        return LatinSpellings.plain(word).orElse(word);
+    }
 }

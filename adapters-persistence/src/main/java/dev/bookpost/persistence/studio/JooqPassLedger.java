@@ -58,12 +58,11 @@ record JooqPassLedger(DSLContext db) implements PassLedger {
     }
 
     @Override
-    public List<Pass> validOnlyFor(UUID resourceId, UUID otherId, LocalDate today) {
+    public List<Pass> naming(UUID resourceId, LocalDate today) {
         return db.select(MEMBER_PASS.fields())
                 .select(USED)
                 .from(MEMBER_PASS)
                 .where(DSL.val(resourceId).eq(DSL.any(MEMBER_PASS.RESOURCE_IDS)))
-                .and(DSL.val(otherId).ne(DSL.all(MEMBER_PASS.RESOURCE_IDS)))
                 .andNot(MEMBER_PASS.REVOKED)
                 .andNot(endsBefore(MEMBER_PASS, today))
                 .fetch(JooqPassRepository::toPass);

@@ -8,6 +8,7 @@ import dev.bookpost.domain.studio.booking.ResourceRepository;
 import dev.bookpost.domain.studio.calendar.FeedRepository;
 import dev.bookpost.domain.studio.changepolicy.TermsRepository;
 import dev.bookpost.domain.studio.events.EventRepository;
+import dev.bookpost.domain.studio.forms.SentFormRepository;
 import dev.bookpost.domain.studio.member.AccountLinkRepository;
 import dev.bookpost.domain.studio.member.DirectoryRepository;
 import dev.bookpost.domain.studio.member.MemberRepository;
@@ -93,6 +94,11 @@ public record JooqTransaction(DSLContext db, JooqOutbox outbox) implements Trans
     @Override
     public PassLedger passLedger() {
         return new JooqPassLedger(db);
+    }
+
+    @Override
+    public SentFormRepository sentForms() {
+        return new JooqSentFormRepository(db);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.bookpost.domain.studio.member.MemberQuery;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -14,13 +15,14 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Matches members regardless of case, accents, punctuation, name order and phone number format. The index
- * {@code member_search} is used only while its expressions are identical to these.
+ * Matches members regardless of case, accents, punctuation, name order and phone number format. The indexes
+ * {@code member_search} and {@code member_special_letters} are used only while their expressions are identical to these.
  */
 @NullMarked
 final class MemberSearch {
     private static final String ACCENTS_AND_SEPARATORS = "[\\u0300-\\u036f\\u2010-\\u2015 .,'\\u2019-]";
 
+    private static final String SPECIAL_LETTER = "[\\u00c0-\\u017f]";
     private static final String UMLAUT = "\u0308";
 
     /** A number ends in the same digits with a country code as with a national prefix. */
@@ -59,7 +61,12 @@ final class MemberSearch {
     }
 
     private static Condition nameContains(String word) {
-        return fold(MEMBER.NAME).contains(fold(DSL.val(word)));
+        Optional<String> plain = LatinSpellings.plain(word);
+        Condition found = fold(MEMBER.NAME).contains(fold(DSL.val(plain.orElse(word))));
+        return plain.map(letters -> found.or(normalize(MEMBER.NAME, "nfkd")
+                        .likeRegex(DSL.inline(SPECIAL_LETTER))
+                        .and(fold(MEMBER.NAME).likeRegex(LatinSpellings.pattern(letters)))))
+                .orElse(found);
     }
 
     private static Condition byPhone(String digits) {

@@ -132,8 +132,9 @@ record MailTexts(String publicUrl) {
         };
     }
 
+    /** The title of the kind itself fits both a course and a weekly booking, because lists of emails know only the kind. */
     MailText series(String kind, SeriesNotice series, Locale locale) {
-        return notice(kind, series.notice(), locale, series.calendar() == null ? kind : kind.replace("series-", "course-"));
+        return notice(kind, series.notice(), locale, kind.replace("series-", series.calendar() == null ? "weekly-" : "course-"));
     }
 
     MailText notice(String kind, Notice notice, Locale locale) {

@@ -21,6 +21,7 @@ import dev.bookpost.application.studio.desk.PendingRequests;
 import dev.bookpost.application.studio.desk.Rosters;
 import dev.bookpost.application.studio.events.EventFeed;
 import dev.bookpost.application.studio.events.WebhookMonitor;
+import dev.bookpost.application.studio.forms.SentForms;
 import dev.bookpost.application.studio.heldseats.OwnHeldSeats;
 import dev.bookpost.application.studio.importing.Importer;
 import dev.bookpost.application.studio.lifecycle.BookingLifecycle;
@@ -83,6 +84,7 @@ public final class UseCases {
     private final AttendanceRegister attendance;
     private final RegisterCorrections corrections;
     private final Passes passes;
+    private final SentForms sentForms;
     private final NextTerm nextTerm;
     private final BookingSummaries summaries;
     private final Timetable timetable;
@@ -120,7 +122,7 @@ public final class UseCases {
         Reminders reminders = approvals.reminders();
         BookingLifecycle lifecycle = approvals.lifecycle();
         members = new Members(transactions, approvals, passwords, clock);
-        accounts = new Accounts(transactions, reminders, passwords, clock, lifecycle);
+        accounts = new Accounts(transactions, reminders, passwords, clock, lifecycle, approvals::waitsForAddress);
         firstRun = new FirstRun(transactions, passwords, clock);
         apiTokens = new ApiTokens(transactions, passwords, clock);
         resources = new Resources(transactions, reminders, clock, lifecycle);
@@ -140,6 +142,7 @@ public final class UseCases {
         attendance = new AttendanceRegister(transactions, lifecycle, clock);
         corrections = new RegisterCorrections(transactions, lifecycle);
         passes = new Passes(transactions);
+        sentForms = new SentForms(transactions);
         nextTerm = new NextTerm(transactions, clock);
         summaries = new BookingSummaries(transactions, clock);
         timetable = new Timetable(transactions, lifecycle, clock);
@@ -260,6 +263,10 @@ public final class UseCases {
 
     public NextTerm nextTerm() {
         return nextTerm;
+    }
+
+    public SentForms sentForms() {
+        return sentForms;
     }
 
     public Passes passes() {

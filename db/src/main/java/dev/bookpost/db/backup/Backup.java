@@ -42,6 +42,9 @@ public final class Backup {
     static final String END_OF_TABLE = "\\.";
     static final int BUFFER_BYTES = 64 * 1024;
 
+    /** Its rows are answers to forms, which can hold a session or a token and are of no use after five minutes. */
+    private static final String WITHOUT_ROWS = "sent_form";
+
     private Backup() {}
 
     /**
@@ -100,7 +103,9 @@ public final class Backup {
         for (String table : tables) {
             List<String> columns = catalog.columns(table);
             writeLine(out, "table", table, String.join("\t", columns));
-            rows += copy.copyOut("copy " + quote(table) + " (" + Catalog.quoted(columns) + ") to stdout", out);
+            if (!table.equals(WITHOUT_ROWS)) {
+                rows += copy.copyOut("copy " + quote(table) + " (" + Catalog.quoted(columns) + ") to stdout", out);
+            }
             writeLine(out, END_OF_TABLE);
         }
         for (String sequence : catalog.sequences()) {

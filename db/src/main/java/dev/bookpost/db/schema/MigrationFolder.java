@@ -21,9 +21,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum MigrationFolder {
-    POSTGRESQL("db/outbox", 25),
-    MYSQL("db/mysql/outbox", 15),
-    H2("db/h2/outbox", 15);
+    POSTGRESQL("db/outbox", 26),
+    MYSQL("db/mysql/outbox", 16),
+    H2("db/h2/outbox", 16);
 
     /** The types of the rows that record how the history itself was created. */
     private static final Set<String> MARKERS = Set.of("BASELINE", "TABLE");

@@ -43,11 +43,10 @@ public final class PrefixedMigrations {
             "mailbox_failure",
             "delivery",
             "tally",
-            "provider",
-            "origin");
+            "provider");
 
-    /** Only keeping contents and resending need these, so a user without a grant on them can still send. */
-    private static final List<String> OPTIONAL_TABLES = List.of("kept", "copy");
+    /** A user without a grant on these can still send, so an upgrade that adds one stops no emails. */
+    private static final List<String> OPTIONAL_TABLES = List.of("kept", "copy", "origin", "event");
 
     private static final String HOW_TO_APPLY = """
             Apply it in the application's database, with a client that stops at the first error: mysql DATABASE < FILE
@@ -154,6 +153,11 @@ public final class PrefixedMigrations {
                 .flatMap(List::stream)
                 .map(table -> prefix + table)
                 .toList();
+    }
+
+    /** Returns the qualified names of the tables without which emails can still be sent. */
+    public List<String> optionalTables() {
+        return OPTIONAL_TABLES.stream().map(this::qualified).toList();
     }
 
     /** Returns whether every migration of this release has been applied, and this user can use the tables. It changes nothing. */

@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param status the enhanced status code (RFC 3463), such as {@code 5.1.1}. If a soft bounce has no specific one, this is
  *     the code that its words imply. Null if there is neither
  * @param at when the outbox recorded the report
+ * @param explanation the bounce's own words, without links, or null. A stranger wrote them, and they can contain addresses
  */
 @NullMarked
-public record Bounce(BounceType type, @Nullable String status, Instant at) {}
+public record Bounce(
+        BounceType type,
+        @Nullable String status,
+        Instant at,
+        @Nullable String explanation) {}

@@ -17,11 +17,12 @@ import java.util.regex.Pattern;
  * @param log the latest attempts, oldest first
  * @param trackingId a random value that a genuine bounce quotes; null if the email has none
  * @param publication null unless the email is waiting in Kafka
+ * @param referenceText the reference as an application gave it, or null
  */
 public record Mail(
         UUID id, String kind, UUID reference, String recipient, Locale locale, String contents,
         Instant dueAt, Instant expiresAt, boolean suppressed, Instant readAt, MailProgress progress, List<Attempt> log,
-        UUID trackingId, Publication publication) {
+        UUID trackingId, Publication publication, String referenceText) {
 
     private static final int LONGEST_LOG = 10;
     private static final Pattern TOKEN = Pattern.compile("(\"\\w*[tT]oken\": *\")[^\"]*");
@@ -30,7 +31,7 @@ public record Mail(
             UUID id, String kind, UUID reference, String recipient, Locale locale, String contents, Instant dueAt,
             Instant expiresAt, boolean suppressed, Instant readAt, MailProgress progress, List<Attempt> log) {
         this(id, kind, reference, recipient, locale, contents, dueAt, expiresAt, suppressed, readAt, progress, log,
-                null, null);
+                null, null, null);
     }
 
     public String recipientDomain() {
@@ -40,7 +41,7 @@ public record Mail(
     public Mail withContents(String newContents) {
         return new Mail(
                 id, kind, reference, recipient, locale, newContents, dueAt, expiresAt, suppressed, readAt, progress,
-                log, trackingId, publication);
+                log, trackingId, publication, referenceText);
     }
 
     /** Records where the Kafka record that was just written is. */
@@ -48,7 +49,7 @@ public record Mail(
         int republishCount = publication == null ? 0 : publication.republishCount() + 1;
         return new Mail(
                 id, kind, reference, recipient, locale, contents, dueAt, expiresAt, suppressed, readAt, progress, log,
-                trackingId, new Publication(readAt, position, republishCount));
+                trackingId, new Publication(readAt, position, republishCount), referenceText);
     }
 
     public boolean isExpired() {
@@ -89,12 +90,12 @@ public record Mail(
     public Mail asReadAt(Instant time) {
         return new Mail(
                 id, kind, reference, recipient, locale, contents, dueAt, expiresAt, suppressed, time, progress, log,
-                trackingId, publication);
+                trackingId, publication, referenceText);
     }
 
     private Mail with(MailProgress next, List<Attempt> newLog) {
         return new Mail(
                 id, kind, reference, recipient, locale, contents, dueAt, expiresAt, suppressed, readAt, next, newLog,
-                trackingId, publication);
+                trackingId, publication, referenceText);
     }
 }

@@ -8,6 +8,7 @@ import dev.bookpost.domain.studio.booking.ResourceRepository;
 import dev.bookpost.domain.studio.calendar.FeedRepository;
 import dev.bookpost.domain.studio.changepolicy.TermsRepository;
 import dev.bookpost.domain.studio.events.EventRepository;
+import dev.bookpost.domain.studio.forms.SentFormRepository;
 import dev.bookpost.domain.studio.member.AccountLinkRepository;
 import dev.bookpost.domain.studio.member.DirectoryRepository;
 import dev.bookpost.domain.studio.member.MemberRepository;
@@ -50,6 +51,8 @@ public interface Transaction {
     PassRepository passes();
 
     PassLedger passLedger();
+
+    SentFormRepository sentForms();
 
     NoticeRepository notices();
 

@@ -11,6 +11,8 @@ class Member {
     @Id
     String email = "";
 
+    boolean deliveryFailed;
+
     Member() {}
 
     Member(String email) {

@@ -23,6 +23,7 @@ class SignUpService {
     @Transactional
     void signUp(String address) {
         entities.persist(new Member(address));
-        outbox.enqueue(OutgoingEmail.to(address).subject("Welcome").text("Thanks for signing up."));
+        outbox.enqueue(
+                OutgoingEmail.to(address).reference(address).subject("Welcome").text("Thanks for signing up."));
     }
 }

@@ -84,9 +84,10 @@ public final class JdbcMailOutbox implements MailOutbox {
     private final RecordBounceUseCase recordBounce;
     private final DispatchObserver observer;
     private final ReceiveEventsUseCase events;
-    private final Listeners listeners;
+    final Listening listening;
     final EmailWriter writer;
     final ProvisionalEmails provisional;
+
     private final Running running = new Running();
     final FirstEnqueue firstEnqueue = new FirstEnqueue(Duration.ofSeconds(5));
 
@@ -99,23 +100,17 @@ public final class JdbcMailOutbox implements MailOutbox {
         clock = wiring.clock();
         JavaxMailCheck.run(JdbcMailOutbox.class.getClassLoader());
         providers = MissingDependencies.explaining(() -> wiring.providers(options, store));
-        runtime = new OutboxRuntime(options, store, clock);
+        listening = new Listening(options, database, wiring);
+        runtime = new OutboxRuntime(options, store, clock, listening.listeners);
         writer = new EmailWriter(store, wiring, options.keepsSubjects());
         provisional = new ProvisionalEmails(store, clock, runtime::wakeUp, runtime::onRollback);
-        listeners = new Listeners(wiring.listeners(), store);
-        recordBounce = new RecordBounceUseCase(
-                store.bounces(),
-                address -> wiring.onComplaint().accept(address.value()),
-                (id, type) -> listeners.publish(
-                        type == BounceType.COMPLAINT ? OutboxEvent.Type.COMPLAINED : OutboxEvent.Type.BOUNCED, id));
+        recordBounce = listening.recordBounce();
         OutboxMetrics metrics = wiring.metrics();
-        observer = listeners.observing(
-                metrics == null ? new DispatchObserver() {} : metrics.observe(runtime.health(), store, clock));
+        DispatchObserver measured =
+                metrics == null ? new DispatchObserver() {} : metrics.observe(runtime.health(), store, clock);
+        observer = listening.before(measured);
         events = runtime.events(
-                providers.eventParsers(clock.withZone(ZoneOffset.UTC)),
-                recordBounce,
-                observer,
-                id -> listeners.publish(OutboxEvent.Type.DELIVERED, id));
+                providers.eventParsers(clock.withZone(ZoneOffset.UTC)), recordBounce, observer, listening::onDelivered);
     }
 
     /**
@@ -226,6 +221,16 @@ public final class JdbcMailOutbox implements MailOutbox {
         return own().resend(id, address);
     }
 
+    /**
+     * Takes an email off the console's Undelivered list, for example because your application has sent it again by itself. It keeps its
+     * state and contents. For a dead email, use {@link #discard} instead.
+     *
+     * @return {@link ActionResult#WRONG_STATE} if it is not on that list, or has not finished yet
+     */
+    public ActionResult dismiss(UUID id) {
+        return own().dismiss(id);
+    }
+
     /** Ends an email as {@link #discard} does, and returns {@link ActionResult#DONE} or why it was refused. */
     public ActionResult tryDiscard(UUID id) {
         return own().tryDiscard(id);
@@ -287,7 +292,7 @@ public final class JdbcMailOutbox implements MailOutbox {
     }
 
     Operations operationsOf(Operator operator) {
-        return new Operations(store, operator, id -> listeners.publish(OutboxEvent.Type.DISCARDED, id));
+        return new Operations(store, operator, listening.failures());
     }
 
     Optional<AlertChannelCheck> alertCheck() {
@@ -326,10 +331,13 @@ public final class JdbcMailOutbox implements MailOutbox {
      * sends and exits. It returns early if this process is not sending, sending is paused, the login is refused or the mail server has
      * been unavailable for four seconds. It logs a warning with the number of emails that are left. If sends are still in flight,
      * {@link #close} logs that number after finishing them. If this process knows of no due email, it waits only a second for the database.
+     * Listeners get the rest of the timeout, here and in {@link #close}.
      */
     public void drain(Duration timeout) {
-        provisional.flush();
-        runtime.drain(isRunning() ? timeout : Duration.ZERO);
+        listening.drain(timeout, () -> {
+            provisional.flush();
+            runtime.drain(isRunning() ? timeout : Duration.ZERO);
+        });
     }
 
     /** Allows emails to an address that was reported not to exist. Returns false if it was not suppressed. */
@@ -365,7 +373,7 @@ public final class JdbcMailOutbox implements MailOutbox {
      * @param id that of the recipient's own email: its {@code X-Bookpost-Id} header up to the dot. {@code enqueue} returns only the first recipient's
      * @param type is recorded as it is. Use {@code HARD} only if the address does not exist
      * @param explanation the server's reply, such as {@code 552 5.2.2 Mailbox full}, which gives the cause. It may be empty
-     * @return false if the type is {@code NONE}, the email is unknown or erased, or it already has a report of this type
+     * @return false if the type is {@code NONE}, the email is unknown, erased or was never sent, or it already has a report of this type
      */
     public boolean recordBounce(UUID id, BounceType type, @Nullable String explanation) {
         requireNonNull(id, "id");
@@ -381,7 +389,7 @@ public final class JdbcMailOutbox implements MailOutbox {
      * @param provider {@code ses}, {@code resend}, {@code postmark}, {@code sendgrid}, {@code brevo}, {@code mailgun} or {@code mailjet}
      * @param header looks up a request header by name, ignoring case, and returns null if there is none
      * @param body the request's body, exactly as it arrived
-     * @return the HTTP status to answer with: 200 once stored, 401 if the request is not authentic, 404 if the provider
+     * @return the HTTP status to answer with: 200 once stored, 400 if its JSON is broken, 401 if the request is not authentic, 404 if the provider
      *     has no webhook, 413 above 1 MiB, or 503 if the provider should try again. Brevo is asked for that with 429
      */
     public int receiveWebhook(String provider, Function<String, @Nullable String> header, InputStream body) {
@@ -485,6 +493,6 @@ public final class JdbcMailOutbox implements MailOutbox {
     public synchronized void close() {
         provisional.close();
         running.close();
-        listeners.flush();
+        listening.stop();
     }
 }

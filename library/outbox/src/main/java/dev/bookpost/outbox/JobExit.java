@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
-/** Lets the starter wait longer for a job that ends by itself. It is not API. */
+/** Lets the starter choose what a process waits for at its end. It is not API. */
 @NullMarked
 public final class JobExit {
 
@@ -28,5 +28,10 @@ public final class JobExit {
         Thread[] threads = new Thread[2 * all.activeCount()];
         return Arrays.stream(threads, 0, all.enumerate(threads))
                 .anyMatch(thread -> thread.getName().matches("SIG\\w+ handler"));
+    }
+
+    /** For a process that does not send, and so has only its listeners to wait for. */
+    public static void awaitListeners(JdbcMailOutbox outbox, Duration timeout) {
+        outbox.listening.drain(timeout, outbox.provisional::flush);
     }
 }

@@ -20,10 +20,8 @@ import dev.bookpost.smtp.outbox.payload.StoredTraces;
 import dev.bookpost.wiring.outbox.ProviderWiring;
 import dev.bookpost.wiring.outbox.WaysOut;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
@@ -35,11 +33,10 @@ record LibraryWiring(
         Sending sending,
         @Nullable KafkaTransport kafka,
         @Nullable BounceMailbox bounceMailbox,
-        Consumer<String> onComplaint,
         @Nullable OutboxMetrics metrics,
         @Nullable AlertChannel alerts,
         @Nullable OutboxTracing tracing,
-        List<OutboxListener> listeners,
+        Listeners listeners,
         @Nullable AesPayloadCipher cipher,
         InstantSource clock) {
 

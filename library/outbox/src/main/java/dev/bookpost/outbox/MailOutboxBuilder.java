@@ -61,7 +61,7 @@ public final class MailOutboxBuilder {
     private @Nullable OutboxTracing tracing;
     private @Nullable AesPayloadCipher cipher;
     private final List<OutboxListener> listeners = new ArrayList<>();
-    private Consumer<String> onComplaint = address -> {};
+    private @Nullable Consumer<String> onComplaint;
 
     MailOutboxBuilder(DataSource dataSource) {
         database = new DatabaseOptions(Objects.requireNonNull(dataSource, "dataSource"), null);
@@ -457,8 +457,8 @@ public final class MailOutboxBuilder {
     }
 
     /**
-     * Calls the listener with the address of a recipient who reported spam, possibly more than once. It runs before the
-     * complaint is recorded, so unlike an {@link OutboxEvent}, the call is not lost in a crash. It is not called for a
+     * Calls the listener with the address of a recipient who reported spam, possibly more than once. It is called like an
+     * {@link OutboxListener}, but not for a
      * message with combined recipients. It replaces any earlier listener.
      */
     public MailOutboxBuilder onComplaint(Consumer<String> listener) {
@@ -576,11 +576,10 @@ public final class MailOutboxBuilder {
                         ? null
                         : new LibraryWiring.BounceMailbox(
                                 bounceMailbox.relay(), bounceFolder, providers.optionsFor(bounceMailbox)),
-                onComplaint,
                 metrics,
                 alerts,
                 tracing,
-                List.copyOf(listeners),
+                new Listeners(List.copyOf(listeners), onComplaint),
                 cipher,
                 InstantSource.system());
     }

@@ -7,6 +7,7 @@ import dev.bookpost.application.outbox.operations.Operator;
 import dev.bookpost.application.outbox.operations.QueuedEmails;
 import dev.bookpost.application.outbox.operations.RemovalLog;
 import dev.bookpost.application.outbox.resend.CopyRequest;
+import dev.bookpost.application.outbox.resend.DismissEmailsUseCase;
 import dev.bookpost.application.outbox.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
@@ -15,6 +16,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.capture.MailPreview;
 import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.resend.ResendRefusedException;
 import dev.bookpost.domain.outbox.store.OperatorRepository.DeadFilter;
 import dev.bookpost.wiring.outbox.EmailPreviews;
@@ -48,6 +50,21 @@ public final class OutboxActions {
     /** Ends an email, as {@link JdbcMailOutbox#tryDiscard} does. */
     public ActionResult tryDiscard(UUID id) {
         return wakingUp(operate(operations -> operations.control().discard(id)));
+    }
+
+    /** Closes a loss, as {@link JdbcMailOutbox#dismiss} does. */
+    public ActionResult dismiss(UUID id) {
+        return operate(operations -> {
+            try {
+                DismissEmailsUseCase.of(operations).dismiss(id);
+                return ActionResult.DONE;
+            } catch (ResendRefusedException e) {
+                if (e.reason() != ResendRefusal.ALREADY_SETTLED && e.reason() != ResendRefusal.STILL_QUEUED) {
+                    throw new OutboxStoreException("The database user may not dismiss emails", e);
+                }
+                return outbox.store.find(id).isPresent() ? ActionResult.WRONG_STATE : ActionResult.NOT_FOUND;
+            }
+        });
     }
 
     /** Queues a copy of an email, as {@link JdbcMailOutbox#resend(UUID)} does. */
@@ -154,23 +171,26 @@ public final class OutboxActions {
      * @param origin the id of one of {@link JdbcMailOutbox#waitingOrigins}, or null for the only one
      * @return how many queued emails it has moved, which is zero if none wait for that origin
      * @throws IllegalStateException if no running process can send, if there are several origins or senders to choose from, or if
-     *     another process would get the emails and treat them differently, for example by capturing them
+     *     the sender would treat the emails differently, for example by capturing them. This process may do that if you name the origin
      */
     public int handOver(@Nullable String origin) {
         HandOvers handOvers = outbox.operationsOf(operator).handOvers();
         Origin own = outbox.database.origin().get();
         return wakingUp(OutboxStoreException.translating(() -> handOvers
                 .choose(origin, null, own)
-                .map(choice -> handOvers.apply(requireSafe(choice, own)))
+                .map(choice -> handOvers.apply(requireSafe(choice, own, origin != null)))
                 .orElse(0)));
     }
 
-    /** The caller knows its own settings, but not those of whichever other process is running. */
-    private static HandOvers.Choice requireSafe(HandOvers.Choice choice, Origin own) {
-        choice.risk().filter(any -> !choice.to().origin().equals(own)).ifPresent(risk -> {
-            throw new IllegalStateException(
-                    "The only running sender is " + choice.to().description() + ". " + risk.warning()
-                            + " If you want that, hand them over in that process, or in the console.");
+    /** A caller that names the origin knows whose emails they are. It knows its own settings, but not those of another process. */
+    private static HandOvers.Choice requireSafe(HandOvers.Choice choice, Origin own, boolean isNamed) {
+        boolean isOwn = choice.to().origin().equals(own);
+        choice.risk().filter(any -> !(isOwn && isNamed)).ifPresent(risk -> {
+            String remedy = isOwn
+                    ? "pass the id " + choice.from().id() + " to asOperator(name).handOver(id)."
+                    : "hand them over in the console.";
+            throw new IllegalStateException("The emails would go to "
+                    + choice.to().description() + ". " + risk.warning() + " If you want that, " + remedy);
         });
         return choice;
     }

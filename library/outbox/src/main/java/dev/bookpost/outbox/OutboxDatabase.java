@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -159,8 +160,11 @@ record OutboxDatabase(DataSource dataSource, String schema, OwnOrigin origin) {
     private void requireWritable(Detected database) {
         switch (database.kind()) {
             case POSTGRESQL -> PostgresWriteCheck.run(dataSource, schema);
-            case MYSQL, MARIADB ->
-                MysqlWriteCheck.run(dataSource, migrations(dataSource, database).qualifiedTables(), store(database));
+            case MYSQL, MARIADB -> {
+                PrefixedMigrations tables = migrations(dataSource, database);
+                warnAboutMissingGrants(MysqlWriteCheck.run(
+                        dataSource, tables.qualifiedTables(), tables.optionalTables(), store(database)));
+            }
             case H2 -> {}
         }
     }
@@ -255,6 +259,15 @@ record OutboxDatabase(DataSource dataSource, String schema, OwnOrigin origin) {
                 ResultSet row = statement.executeQuery("select database()")) {
             row.next();
             return row.getString(1);
+        }
+    }
+
+    private static void warnAboutMissingGrants(List<String> tables) {
+        if (!tables.isEmpty()) {
+            LoggerFactory.getLogger(OutboxDatabase.class)
+                    .warn(
+                            "Grant SELECT, INSERT, UPDATE and DELETE on {}. Emails are sent without that, but see docs/databases.md for what is missing",
+                            String.join(", ", tables));
         }
     }
 }

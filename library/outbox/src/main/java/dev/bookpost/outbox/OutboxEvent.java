@@ -10,10 +10,13 @@ import org.jspecify.annotations.Nullable;
  * and then {@code BOUNCED}. In a Spring application, each is also published as an application event.
  *
  * @param type what happened
- * @param id the email's id. {@link MailOutbox#status} takes it, and gives the reference, replies and bounce
+ * @param id the email's id. {@link MailOutbox#status} takes it
  * @param kind the email's {@link OutgoingEmail#kind}
  * @param recipient the one address that this email is for, in lower case
  * @param reason why the email is dead or was discarded; otherwise null
+ * @param reference the text that was given to {@link OutgoingEmail#reference}, or null
+ * @param explanation the bounce's own words or, for other types, the server's last reply. It is null if there is none. A stranger wrote
+ *     it, and it can contain addresses
  */
 @NullMarked
 public record OutboxEvent(
@@ -21,7 +24,9 @@ public record OutboxEvent(
         UUID id,
         String kind,
         String recipient,
-        @Nullable Reason reason) {
+        @Nullable Reason reason,
+        @Nullable String reference,
+        @Nullable String explanation) {
 
     /** What happened to the email. */
     public enum Type {

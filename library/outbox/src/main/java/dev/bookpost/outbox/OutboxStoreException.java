@@ -21,7 +21,7 @@ public final class OutboxStoreException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private OutboxStoreException(@Nullable String message, Throwable cause) {
+    OutboxStoreException(@Nullable String message, Throwable cause) {
         super(message, cause);
     }
 

@@ -21,6 +21,7 @@ import dev.bookpost.spring.internal.schema.FlywayHistory;
 import dev.bookpost.spring.internal.schema.PendingMigrations;
 import dev.bookpost.spring.internal.sender.MailSenders;
 import dev.bookpost.spring.internal.sender.MailServerSetup;
+import dev.bookpost.spring.internal.sender.MessageStep;
 import dev.bookpost.spring.internal.sender.OutboxBean;
 import dev.bookpost.spring.internal.sender.SenderReport;
 import dev.bookpost.spring.internal.transaction.DataSources;
@@ -32,7 +33,9 @@ import io.micrometer.observation.ObservationRegistry;
 import jakarta.mail.MessagingException;
 import java.sql.SQLException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ObjectProvider;
@@ -111,7 +114,11 @@ public class MailOutboxAutoConfiguration {
     static MailSenders bookpostMailSenders(ConfigurableListableBeanFactory beans, Environment environment) {
         OutboxBean<TransactionalOutbox> outbox =
                 new OutboxBean<>(TransactionalOutbox.class, TransactionalOutbox::enqueueInCurrentOrNewTransaction);
-        return new MailSenders(beans, OutboxProperties.of(environment), outbox, InstantSource.system());
+        Supplier<List<MessageStep>> customizers = () -> beans.getBeanProvider(MessageCustomizer.class)
+                .orderedStream()
+                .<MessageStep>map(customizer -> customizer::customize)
+                .toList();
+        return new MailSenders(beans, OutboxProperties.of(environment), outbox, customizers, InstantSource.system());
     }
 
     @Bean
@@ -195,7 +202,6 @@ public class MailOutboxAutoConfiguration {
 
     @Bean
     @ConditionalOnBean(JdbcMailOutbox.class)
-    @ConditionalOnSwitch(Switch.DISPATCH)
     OutboxLifecycle bookpostOutboxLifecycle(
             JdbcMailOutbox outbox, OutboxActivation activation, ConfigurableApplicationContext context) {
         return new OutboxLifecycle(

@@ -5,7 +5,6 @@ import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
-import org.springframework.core.SpringProperties;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Evaluates {@link ConditionalOnSwitch}. */
@@ -15,9 +14,6 @@ final class OnSwitchCondition extends SpringBootCondition {
     public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
         Switch setting =
                 metadata.getAnnotations().get(ConditionalOnSwitch.class).getEnum("value", Switch.class);
-        if (setting == Switch.DISPATCH && SpringProperties.getFlag("spring.aot.processing")) {
-            return ConditionOutcome.match("OutboxLifecycle reads " + setting.property() + " at run time");
-        }
         boolean isOn = setting.isOn(context.getEnvironment());
         return new ConditionOutcome(isOn, setting.property() + " is " + isOn);
     }

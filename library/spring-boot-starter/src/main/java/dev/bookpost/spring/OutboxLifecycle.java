@@ -31,12 +31,14 @@ final class OutboxLifecycle implements SmartLifecycle, ApplicationListener<Appli
     private final JdbcMailOutbox outbox;
     private final Duration shutdownWait;
     private final boolean mustSend;
-    /** With Spring AOT, this bean exists even if {@code dispatch} is turned off. */
     private final boolean dispatches;
 
     private final ConfigurableApplicationContext context;
     /** A {@link MailServerSource} is the application's code, which may not work until the application has started. */
     private volatile boolean awaitsApplication;
+
+    /** Also a process that does not send must be stopped, so that its listeners get their events while their beans exist. */
+    private volatile boolean isStarted;
 
     OutboxLifecycle(
             JdbcMailOutbox outbox, Duration shutdownWait, boolean mustSend, ConfigurableApplicationContext context) {
@@ -61,6 +63,7 @@ final class OutboxLifecycle implements SmartLifecycle, ApplicationListener<Appli
 
     @Override
     public void start() {
+        isStarted = true;
         if (!dispatches || awaitsApplication) {
             return;
         }
@@ -77,7 +80,10 @@ final class OutboxLifecycle implements SmartLifecycle, ApplicationListener<Appli
 
     @Override
     public void stop() {
-        if (isJobWithDefaultWait()) {
+        isStarted = false;
+        if (!outbox.isRunning()) {
+            JobExit.awaitListeners(outbox, shutdownWait);
+        } else if (isJobWithDefaultWait()) {
             JobExit.drain(outbox, shutdownWait);
         } else {
             outbox.drain(shutdownWait);
@@ -99,7 +105,7 @@ final class OutboxLifecycle implements SmartLifecycle, ApplicationListener<Appli
 
     @Override
     public boolean isRunning() {
-        return outbox.isRunning();
+        return outbox.isRunning() || (isStarted && !dispatches);
     }
 
     /**

@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,15 +39,7 @@ final class InMemoryDeliveries implements DeliveryRepository {
 
     @Override
     public void merge(Map<UUID, Delivery> added) {
-        added.forEach((id, delivery) -> deliveries.merge(id, delivery, InMemoryDeliveries::combine));
-    }
-
-    private static Delivery combine(Delivery old, Delivery added) {
-        return new Delivery(
-                old.provider(),
-                added.providerId() == null ? old.providerId() : added.providerId(),
-                old.deliveredAt() == null ? added.deliveredAt() : old.deliveredAt(),
-                added.failure() == null ? old.failure() : added.failure());
+        added.forEach((id, delivery) -> deliveries.merge(id, delivery, DeliveryRepository::merged));
     }
 
     @Override
@@ -64,13 +55,13 @@ final class InMemoryDeliveries implements DeliveryRepository {
 
     /** Emails in memory have no tracking codes. */
     @Override
-    public List<TrackingCode> findCodes(String providerId) {
-        return List.of();
+    public Map<String, List<TrackingCode>> findCodes(Collection<String> providerIds) {
+        return Map.of();
     }
 
     @Override
-    public Optional<Mail> lockUnfinished(UUID id) {
-        return outbox.unfinished().filter(mail -> mail.id().equals(id)).findFirst();
+    public List<Mail> lockUnfinished(Collection<UUID> ids) {
+        return outbox.unfinished().filter(mail -> ids.contains(mail.id())).toList();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.contents.NewMail;
+import dev.bookpost.domain.outbox.events.EventRepository;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.origins.Origin;
@@ -330,5 +331,10 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
     @Override
     public ResendRepository resends() {
         throw new UnsupportedOperationException("An outbox in memory keeps no contents");
+    }
+
+    @Override
+    public EventRepository events() {
+        throw new UnsupportedOperationException("An outbox in memory has no listeners");
     }
 }

@@ -130,6 +130,7 @@ final class MysqlPeer {
                 null,
                 List.of(),
                 id,
+                null,
                 null);
     }
 }

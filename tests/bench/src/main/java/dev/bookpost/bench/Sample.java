@@ -36,7 +36,7 @@ final class Sample {
         UUID id = UUID.randomUUID();
         return new Mail(
                 id, BookingMails.CONFIRMED, id, "minji@mail.example", Locale.KOREAN, json, START, null, false, START,
-                null, List.of(), UUID.randomUUID(), null);
+                null, List.of(), UUID.randomUUID(), null, null);
     }
 
 }

@@ -61,6 +61,11 @@ public final class Browser {
         return page.replaceAll("(?s)<form class=\"language.*?</form>", "");
     }
 
+    /** Leaves out the value by which a repeated form is recognised, which differs each time that a page is opened. */
+    public static String withoutRandomField(String page) {
+        return page.replaceAll("name=\"once\" value=\"[^\"]*\"", "");
+    }
+
     /** Of the first field with this name. */
     public static String valueOf(String field, String page) {
         return page.replaceFirst("(?s).*? name=\"" + field + "\" value=\"", "").replaceFirst("(?s)\".*", "");

@@ -60,7 +60,8 @@ class PagesTest {
         String link = "/reset?token=" + Program.token(email, "reset");
         assertThat(NOBODY.sendForm(link, "password=short").expect(400).response().body()).contains("Choose a password of 10");
         assertThat(NOBODY.sendForm(link, "password=long+enough+too").expect(200).response().body()).contains("has been changed");
-        assertThat(NOBODY.get(link).expect(400).response().body()).contains("This link has expired").doesNotContain("<form");
+        assertThat(NOBODY.get(link).expect(400).response().body())
+                .contains("This link has expired", "Email me a new link").doesNotContain("type=\"password\"");
     }
 
     @Test

@@ -64,7 +64,7 @@ class SettingsPagesTest {
     void a_mistake_is_named_with_its_field_and_loses_nothing() {
         String path = RESOURCES + "/" + Program.resource("박지훈 강사 개인 레슨");
         fillIn(path); // the page writes closed days, too
-        String before = operator.open(path);
+        String before = Browser.withoutRandomField(operator.open(path));
         String refused = fillIn(
                 path, "names.en=<script>", "hours.fri=07:00-13:00, 21:00-14:00", "capacity=many", "lengths=95",
                 "from=soon", "reason=Repairs", "holdTime=" + "9".repeat(10_000));
@@ -73,9 +73,9 @@ class SettingsPagesTest {
                 .contains("21:00 to 14:00 ends before it starts. Did you mean 07:00-13:00, 14:00-21:00?")
                 .contains("value=\"07:00-13:00, 21:00-14:00\"", "value=\"many\"", "value=\"95\"")
                 .contains("value=\"soon\"", "value=\"Repairs\"", "value=\"&lt;script>\"").doesNotContain("<script>");
-        assertThat(operator.open(path)).isEqualTo(before);
+        assertThat(Browser.withoutRandomField(operator.open(path))).isEqualTo(before);
         assertThat(fillIn(path)).contains("Saved.");
-        assertThat(operator.open(path)).isEqualTo(before);
+        assertThat(Browser.withoutRandomField(operator.open(path))).isEqualTo(before);
     }
 
     @Test

@@ -50,7 +50,7 @@ public final class Console {
         Overviews overviews = new Overviews();
         routes = List.of(
                 new Route("GET", "", visit -> OverviewPage.show(visit, overviews)),
-                new Route("POST", "", OverviewPage::pauseOrResume),
+                new Route("POST", "", OverviewPage::act),
                 new Route("GET", "/hand-over", HandOverPage::ask),
                 new Route("POST", "/hand-over", HandOverPage::act),
                 new Route("GET", "/relay", TestPage::showForm),

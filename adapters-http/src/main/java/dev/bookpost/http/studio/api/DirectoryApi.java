@@ -19,19 +19,27 @@ import dev.bookpost.http.studio.api.MemberApi.MemberJson;
 import dev.bookpost.http.studio.csv.CsvExport;
 import dev.bookpost.http.studio.csv.CsvTable;
 import dev.bookpost.http.studio.csv.DateOrder;
+import dev.bookpost.http.studio.csv.EncodedFile;
+import dev.bookpost.http.studio.csv.Encoding;
 import dev.bookpost.http.studio.csv.MemberCsv;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Editing, importing and exporting members, and managing staff. */
 @NullMarked
 record DirectoryApi(UseCases useCases, Limits limits) {
+    private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset=\"?([^\";\\s]+)");
+
     record Changes(
             @Nullable String email,
             @Nullable String name,
@@ -69,15 +77,31 @@ record DirectoryApi(UseCases useCases, Limits limits) {
         boolean invite = request.flag("invite");
         boolean dryRun = request.flag("dryRun");
         DateOrder dateOrder = request.query("dateOrder", DateOrder::valueOf);
-        if (requireNonNullElse(ctx.contentType(), "").matches("(?i)(application/json|multipart/).*")) {
+        if (requireNonNullElse(ctx.header("Content-Type"), "").matches("(?i)(application/json|multipart/).*")) {
             throw Refusal.because(Code.UNSUPPORTED_MEDIA_TYPE, "fault.csv.type");
         }
-        CsvTable table = new CsvTable(MemberCsv.readLimited(ctx.req().getInputStream()));
+        EncodedFile upload = new EncodedFile(MemberCsv.readLimited(ctx.req().getInputStream()));
+        String charset = upload.detect()
+                .map(Encoding::label)
+                .or(() -> declaredCharset(ctx))
+                .orElseThrow(() -> unclear(upload));
+        CsvTable table = new CsvTable(upload.text(Encoding.charsetNamed(charset)));
         Importer importer = useCases.importer();
         Function<ImportFile, ImportPlan> previewOrSave = file -> dryRun
-                ? importer.preview(actor, file, ImportChoices.UNATTENDED)
-                : importer.save(actor, file, ImportChoices.UNATTENDED, invite);
-        ctx.json(new UnattendedImport(previewOrSave, dateOrder, new Texts(request.locale())).run(table));
+                ? importer.preview(actor, file, ImportChoices.DEFAULTS)
+                : importer.save(actor, file, ImportChoices.DEFAULTS, invite, plan -> {});
+        ctx.json(new UnattendedImport(previewOrSave, dateOrder, charset, new Texts(request.locale())).run(table));
+    }
+
+    /** Many clients send the same charset with every file, so it only counts if the bytes leave a doubt. */
+    private static Optional<String> declaredCharset(Context ctx) {
+        Matcher charset = CHARSET.matcher(requireNonNullElse(ctx.header("Content-Type"), ""));
+        return charset.find() ? Optional.of(charset.group(1)) : Optional.empty();
+    }
+
+    private static Refusal unclear(EncodedFile upload) {
+        String labels = upload.examples().keySet().stream().map(Encoding::label).collect(Collectors.joining(", "));
+        return new Refusal(Map.of("charset", "fault.csv.unclear|" + labels));
     }
 
     private void edit(Context ctx) {

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * is valid only without those columns, it is imported without them, and the first warning says why. The same
  * happens if they make a pass expire before it starts, and the known columns alone give more passes.
  *
- * <p>A different name at the address of a staff account, or of an account that has a password, is added as a family
- * member.
+ * <p>Like the page when nothing is ticked, it replaces no saved value, and adds a different name at a known address as a family member.
  *
  * @param importer previews or saves a file, all or nothing
+ * @param charset the name of the encoding that the file was read in
  */
 @NullMarked
 record UnattendedImport(
-        Function<ImportFile, ImportPlan> importer, @Nullable DateOrder dateOrder, Texts texts) {
+        Function<ImportFile, ImportPlan> importer, @Nullable DateOrder dateOrder, String charset, Texts texts) {
     private static final int MAX_WARNINGS = 50;
 
     record SkippedColumn(int number, String heading) {}
@@ -40,7 +40,8 @@ record UnattendedImport(
             int unchanged,
             int passes,
             List<String> warnings,
-            List<SkippedColumn> skippedColumns) {}
+            List<SkippedColumn> skippedColumns,
+            String charset) {}
 
     Imported run(CsvTable table) {
         try {
@@ -122,7 +123,8 @@ record UnattendedImport(
                 Stream.concat(aboutColumns.stream(), warnings(plan))
                         .limit(MAX_WARNINGS)
                         .toList(),
-                skippedColumns(table));
+                skippedColumns(table),
+                charset);
     }
 
     private Stream<String> warnings(ImportPlan plan) {

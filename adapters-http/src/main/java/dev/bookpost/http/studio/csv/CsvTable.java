@@ -77,8 +77,8 @@ public final class CsvTable {
     private final Set<Integer> mayLimit = new HashSet<>();
 
     /** Throws a refusal if the file is not a table. */
-    public CsvTable(byte[] file) {
-        this(CsvEncoding.decode(file), true);
+    public CsvTable(String text) {
+        this(text, true);
     }
 
     private CsvTable(String text, boolean infersColumns) {

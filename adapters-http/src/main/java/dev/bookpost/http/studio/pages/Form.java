@@ -29,7 +29,7 @@ public record Form(Page page, Map<String, List<String>> fields, Refusal refusal)
     public static final String SIGNED_OUT = "fault.signedOut";
 
     public static Form of(Page page, Context ctx) {
-        return new Form(page, ctx.formParamMap(), null);
+        return new Form(page, RepeatedForms.fields(ctx), null);
     }
 
     /** As if somebody had typed what is there. A part of a field stands behind a dot, such as {@code names.en}. */
@@ -157,7 +157,7 @@ public record Form(Page page, Map<String, List<String>> fields, Refusal refusal)
     /** Returns the confirmation that a redirect asked for, or null. */
     public String done() {
         String key = "done." + typed("done");
-        return page.texts().has(key) ? page.text(key) : null;
+        return page.texts().has(key) ? page.text(key, count("count")) : null;
     }
 
     /** @param minutes null: nobody asks for a length */

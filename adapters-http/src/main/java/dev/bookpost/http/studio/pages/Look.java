@@ -16,7 +16,8 @@ public enum Look {
     OFFERED("wait", "clock"), CLOSED("bad", "alert"), DROPPED("bad", "alert"),
     FAILED("bad", "x"), CANCELLED("off", "x"),
 
-    SENT("ok", "ok"), ON_ITS_WAY("off", "mail"), LATER("off", "clock"), REFUSED("bad", "alert"), NOT_SENT("off", "x");
+    SENT("ok", "ok"), ON_ITS_WAY("off", "mail"), LATER("off", "clock"), REFUSED("bad", "alert"), NOT_SENT("off", "x"),
+    MAYBE_SENT("wait", "alert");
 
     private static final Set<Reason> BY_MAILBOX =
             EnumSet.of(Reason.REFUSED, Reason.NO_SUCH_ADDRESS, Reason.ATTEMPTS, Reason.SUPPRESSED);
@@ -51,9 +52,14 @@ public enum Look {
             case PENDING -> mail.attempts() == 0 && mail.nextAttemptAt().isAfter(now) ? LATER : ON_ITS_WAY;
             case SENDING, PUBLISHED -> ON_ITS_WAY;
             case SENT -> mail.bounced() ? REFUSED : SENT;
-            case DEAD, DISCARDED -> BY_MAILBOX.contains(mail.reason()) && !fellSilent(mail) ? REFUSED : NOT_SENT;
-            case WITHDRAWN, EXPIRED -> NOT_SENT;
+            case DEAD, DISCARDED -> BY_MAILBOX.contains(mail.reason()) && !fellSilent(mail) ? REFUSED : unsent(mail);
+            case WITHDRAWN, EXPIRED -> unsent(mail);
         };
+    }
+
+    /** An email is uncertain after an attempt without a reply, and after a restore. */
+    private static Look unsent(TrackedMail mail) {
+        return mail.uncertain() ? MAYBE_SENT : NOT_SENT;
     }
 
     private static boolean fellSilent(TrackedMail mail) {

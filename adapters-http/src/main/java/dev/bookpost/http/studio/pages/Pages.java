@@ -79,6 +79,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
 
     /** The sender of a form is told that it was not saved. She comes back with a GET, so every form's path must answer one. */
     public void askToSignIn(Context ctx, String back) {
+        RepeatedForms.keepNothing(ctx);
         go(ctx, "/sign-in?back=" + encode(back) + (READING.contains(ctx.method()) ? "" : "&signedOut=1"));
     }
 
@@ -120,7 +121,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     public static String html(String template, Record model) {
         StringOutput html = new StringOutput();
         TEMPLATES.render(template, model, html);
-        return html.toString();
+        return RepeatedForms.mark(html.toString());
     }
 
     public Page page(Context ctx) {
@@ -145,6 +146,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     public void signIn(Context ctx, Session session) {
         Duration lifetime = Duration.between(useCases.clock().instant(), session.token().expiresAt());
         setCookie(ctx, SESSION, session.token().text(), lifetime);
+        RepeatedForms.changeSession(ctx, session.token().text(), session.member().id());
         keepLanguage(ctx, session.member().locale());
     }
 
@@ -165,6 +167,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     public void signOut(Context ctx) {
         Stream.of(session(ctx), unprefixedSession(ctx)).distinct().forEach(useCases.members()::signOut);
         setCookie(ctx, SESSION, "", Duration.ZERO);
+        RepeatedForms.changeSession(ctx, "", null);
     }
 
     /** Empty if the visitor has none. */

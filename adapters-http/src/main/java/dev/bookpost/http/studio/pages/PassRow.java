@@ -47,10 +47,13 @@ public record PassRow(Page page, Pass pass, List<Resource> resources) {
         String until = pass.validUntil() == null
                 ? page.text("pass.unlimited")
                 : page.text("until", times.format("day.year", pass.validUntil()));
-        String names = resources.stream()
+        return page.join(from, until, resourceNames());
+    }
+
+    public String resourceNames() {
+        return resources.stream()
                 .map(resource -> new ResourceDays(page, resource).nameWithDays())
                 .collect(Collectors.joining(", "));
-        return page.join(from, until, names);
     }
 
     public boolean active() {

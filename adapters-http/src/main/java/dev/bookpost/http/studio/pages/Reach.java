@@ -63,13 +63,17 @@ public record Reach(UseCases useCases, Page page) {
         return new Filter(null, resourceId, null, null, null);
     }
 
-    /** Says why emails are not being sent, if that is so. The outbox's overview says it itself. */
+    /** Says why emails are not being sent, if that is so. The outbox's overview says it itself, and every page of the console mentions a pause. */
     public Optional<String> outage() {
         if (page.path().equals("/console")) {
             return Optional.empty();
         }
         Overview outbox = useCases.mails().overview(reader(), page.now());
-        String key = switch (MailFlow.of(outbox)) {
+        MailFlow flow = MailFlow.of(outbox);
+        if (flow == MailFlow.PAUSED && page.path().startsWith("/console/")) {
+            return Optional.empty();
+        }
+        String key = switch (flow) {
             case FLOWING, THROTTLED -> useCases.mails().delayed(reader()).count() == 0 ? null : "outage.delayed";
             case PAUSED -> "outage.paused";
             case NO_DISPATCHER -> outbox.waiting() == 0 ? null : "outage.stopped";

@@ -574,7 +574,8 @@ paths:
       tags: [Outbox]
       summary: Receive a provider's delivery events
       description: >-
-        The provider signs the request, or sends the webhook secret as a Basic password. The limit is 1 MiB. If the events cannot be stored
+        The provider signs the request, or sends the webhook secret as a Basic password. The limit is 1 MiB. If its JSON is broken, the events before
+        the error are stored, and the answer is 400. If the events cannot be stored
         now, the answer is 503. For Brevo it is 429, because Brevo drops an event after a 503.
       security: []
       parameters: [{ name: provider, in: path, required: true, schema: { type: string, enum: [ses, resend, postmark, sendgrid, brevo, mailgun, mailjet] } }]
@@ -632,7 +633,9 @@ paths:
       summary: Import members (operators, front desk)
       description: All or nothing, up to 50,000 rows and 10 MB. Errors name the line and column. A file with visits is
         refused if an unknown column could be their expiry date, and one with an ambiguous date unless you pass `dateOrder`.
-        Doubtful passes are reported as warnings, and `skippedColumns` names every column that was not imported.
+        Doubtful passes are reported as warnings, and `skippedColumns` names every column that was not imported. No saved name,
+        phone number or language is replaced. UTF-8, UTF-16 with a byte order mark, and most Korean files are recognised. Any other
+        file is read in the `charset` of `Content-Type`, and is refused without one.
       parameters:
         - { name: dateOrder, in: query, description: For dates such as 03/04/2027, schema: { type: string, enum: [DAY_FIRST, MONTH_FIRST, YEAR_FIRST] } }
         - { name: dryRun, in: query, schema: { type: boolean } }
@@ -1483,6 +1486,7 @@ components:
           properties:
             type: { enum: [hard, soft, complaint] }
             status: { type: string, examples: [5.1.1] }
+            explanation: { type: string, description: "The bounce's own words, for staff only", examples: [550 5.1.1 User unknown] }
             at: { $ref: '#/components/schemas/Time' }
         deliveredAt: { $ref: '#/components/schemas/Time', description: When the provider reported the delivery. The state stays SENT. }
         recipient: { type: string, description: 'This and the following fields are visible to staff only' }
@@ -1601,6 +1605,7 @@ components:
       required: [created, updated, unchanged]
       properties:
         passes: { type: integer }
+        charset: { type: string, description: The encoding that the file was read in, example: windows-1252 }
         skippedColumns:
           type: array
           description: Every column that has a heading or values and was not imported

@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.contents.EncodedEmail;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
+import dev.bookpost.domain.outbox.store.Idleness;
 import dev.bookpost.persistence.outbox.mysql.generated.tables.Email;
 import dev.bookpost.persistence.outbox.sql.StoredJson;
 import java.time.Duration;
@@ -32,6 +33,7 @@ import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.Record1;
+import org.jooq.Records;
 import org.jooq.Select;
 import org.jooq.SelectConditionStep;
 import org.jooq.SelectJoinStep;
@@ -69,6 +71,7 @@ record Claims(
             EMAIL.SEQ,
             EMAIL.KIND,
             EMAIL.REFERENCE,
+            EMAIL.REFERENCE_TEXT,
             EMAIL.RECIPIENT,
             EMAIL.PAYLOAD,
             EMAIL.CONTENT_ID,
@@ -110,15 +113,15 @@ record Claims(
     }
 
     /** Any email that comes due soon counts as work, because telling parked ones from others would read them all. */
-    static boolean isIdle(DSLContext db) {
-        return db.select(EMAIL.SEQ)
+    static Idleness idleness(DSLContext db, Condition hasFreeEvents) {
+        Field<Long> firstDue = DSL.field(DSL.select(EMAIL.SEQ)
                 .from(Lane.index(db))
                 .where(
                         EMAIL.LANE.in(Lane.URGENT.name(), Lane.BULK.name(), Lane.SENDING.name()),
                         EMAIL.NEXT_ATTEMPT_AT.le(Sql.after(ParkedGroups.PARK_FOR)))
-                .limit(DSL.inline(1))
-                .fetch()
-                .isEmpty();
+                .limit(DSL.inline(1)));
+        return db.select(DSL.field(firstDue.isNull()), DSL.field(hasFreeEvents))
+                .fetchSingle(Records.mapping(Idleness::new));
     }
 
     List<Mail> lockDue(int limit) {
@@ -291,6 +294,7 @@ record Claims(
                 publishedAt == null
                         ? null
                         : new Publication(
-                                publishedAt, row.get(EMAIL.PUBLISHED_POSITION), row.get(EMAIL.REPUBLISH_COUNT)));
+                                publishedAt, row.get(EMAIL.PUBLISHED_POSITION), row.get(EMAIL.REPUBLISH_COUNT)),
+                row.get(EMAIL.REFERENCE_TEXT));
     }
 }

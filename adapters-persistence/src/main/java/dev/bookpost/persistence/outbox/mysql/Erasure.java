@@ -98,6 +98,7 @@ final class Erasure {
         });
         KeyRanges.forEach(transactions, SUPPRESSION.RECIPIENT, this::eraseFromReplies);
         KeyRanges.forEach(transactions, BOUNCE.EMAIL_ID, this::eraseFromExplanations);
+        transactions.run(db -> new MysqlEvents(db).erase(address, text -> contains(db, text), this::without));
     }
 
     private void eraseFromEmails(Function<DSLContext, List<UUID>> query) {

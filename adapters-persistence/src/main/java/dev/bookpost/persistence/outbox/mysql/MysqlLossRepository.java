@@ -87,6 +87,7 @@ final class MysqlLossRepository extends SqlLossRepository {
     @Override
     public List<DeadEmail> latestDead(int limit) {
         return db.select(
+                        EMAIL.ID,
                         MysqlProvisional.REASONS.name().convertFrom(Reason::valueOf),
                         DSL.field(MysqlRestoreRepository.IS_SET_ASIDE),
                         EMAIL.NEXT_ATTEMPT_AT,

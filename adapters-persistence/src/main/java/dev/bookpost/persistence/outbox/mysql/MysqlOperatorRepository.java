@@ -13,9 +13,11 @@ import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.actionlog.LogEntry;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
+import dev.bookpost.domain.outbox.bounces.BounceRepository;
 import dev.bookpost.domain.outbox.bounces.MailboxStatus;
 import dev.bookpost.domain.outbox.bounces.SuppressionRepository;
 import dev.bookpost.domain.outbox.capture.CaptureRepository;
+import dev.bookpost.domain.outbox.events.EventRepository;
 import dev.bookpost.domain.outbox.health.BusyRecipient;
 import dev.bookpost.domain.outbox.health.Overview;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
@@ -276,5 +278,15 @@ record MysqlOperatorRepository(DSLContext db, Origin origin) implements Operator
         return batch == limit
                 ? limit
                 : Math.max(batch, MysqlOutboxStore.tally(db).deleteOld(now(), limit));
+    }
+
+    @Override
+    public EventRepository events() {
+        return new MysqlEvents(db);
+    }
+
+    @Override
+    public BounceRepository bounces() {
+        return new MysqlBounceRepository(KeyRanges.within(db));
     }
 }

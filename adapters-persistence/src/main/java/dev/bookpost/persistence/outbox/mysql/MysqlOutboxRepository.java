@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox.mysql;
 import static dev.bookpost.persistence.outbox.mysql.generated.Tables.EMAIL;
 
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.events.EventRepository;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.origins.Origin;
@@ -167,5 +168,10 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
     @Override
     public HeartbeatReply report(UUID dispatcher, DispatcherReport report) {
         return MysqlHeartbeats.write(db, dispatcher, report);
+    }
+
+    @Override
+    public EventRepository events() {
+        return new MysqlEvents(db);
     }
 }

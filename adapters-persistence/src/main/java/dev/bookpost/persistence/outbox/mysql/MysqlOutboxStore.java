@@ -15,11 +15,13 @@ import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.domain.outbox.health.AlertRepository;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.store.Idleness;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.persistence.outbox.sql.Autocommit;
 import dev.bookpost.persistence.outbox.sql.FloodQueries;
+import dev.bookpost.persistence.outbox.sql.FreeEventsProbe;
 import dev.bookpost.persistence.outbox.sql.JooqCaptures;
 import dev.bookpost.persistence.outbox.sql.JooqTally;
 import java.sql.Connection;
@@ -69,6 +71,7 @@ public final class MysqlOutboxStore implements OutboxStore {
 
     private final OwnTransactions transactions;
     private final Supplier<Origin> origin;
+    private final FreeEventsProbe events = new FreeEventsProbe(MysqlEvents.EVENTS);
     private final ParkedGroups parkedGroups = new ParkedGroups();
 
     /** Uses the tables with this prefix in this database, or on H2 in this schema. */
@@ -173,8 +176,9 @@ public final class MysqlOutboxStore implements OutboxStore {
     }
 
     @Override
-    public boolean isIdle() {
-        return Autocommit.call(transactions.dataSource(), connection -> Claims.isIdle(transactions.on(connection)));
+    public Idleness idleness() {
+        return events.check(hasFreeEvents -> Autocommit.call(
+                transactions.dataSource(), connection -> Claims.idleness(transactions.on(connection), hasFreeEvents)));
     }
 
     @Override

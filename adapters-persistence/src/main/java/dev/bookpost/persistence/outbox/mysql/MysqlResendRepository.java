@@ -106,7 +106,7 @@ final class MysqlResendRepository extends SqlResendRepository {
         this(db, Origin.UNMARKED);
     }
 
-    /** Takes the mark for copies. */
+    /** A copy gets its original's origin, or this one if the original is unmarked. */
     MysqlResendRepository(DSLContext db, Origin origin) {
         super(db, TABLES);
         this.origin = origin;
@@ -209,9 +209,17 @@ final class MysqlResendRepository extends SqlResendRepository {
                 .set(EMAIL.STATE, MailState.PENDING.name())
                 .set(EMAIL.LOG, "[]")
                 .set(EMAIL.SUBJECT, copy.keptSubject())
-                .set(EMAIL.ORIGIN, origin.id())
+                .set(EMAIL.ORIGIN, originOfCopy(original.id()))
                 .execute();
         return id;
+    }
+
+    private String originOfCopy(UUID original) {
+        return db.select(EMAIL.ORIGIN)
+                .from(EMAIL)
+                .where(EMAIL.ID.eq(original), EMAIL.ORIGIN.ne(Origin.UNMARKED.id()))
+                .fetchOptional(EMAIL.ORIGIN)
+                .orElse(origin.id());
     }
 
     @Override

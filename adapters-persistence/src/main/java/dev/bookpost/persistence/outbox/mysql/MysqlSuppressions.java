@@ -6,10 +6,11 @@ import static dev.bookpost.persistence.outbox.mysql.generated.Tables.SUPPRESSION
 import dev.bookpost.persistence.outbox.sql.SqlSuppressions;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Stores suppressed addresses in MySQL, MariaDB and H2. */
 @NullMarked
@@ -28,33 +29,31 @@ final class MysqlSuppressions extends SqlSuppressions {
         super(db, COLUMNS);
     }
 
-    /** It stores no reference, because only the booking service erases by that. */
     @Override
-    protected void add(
-            String recipient,
-            UUID emailId,
-            @Nullable UUID reference,
-            String reply,
-            boolean isRefusal,
-            boolean isListed) {
+    protected void insertIfAbsent(List<Entry> entries) {
         Sql.insertIfAbsent(
-                db.insertInto(SUPPRESSION)
-                        .set(SUPPRESSION.RECIPIENT, recipient)
-                        .set(SUPPRESSION.EMAIL_ID, emailId)
-                        .set(SUPPRESSION.REPLY, Sql.text(reply, SUPPRESSION.REPLY))
-                        .set(SUPPRESSION.ONLY_REFUSED, isRefusal)
-                        .set(SUPPRESSION.LISTED, isListed)
-                        .set(SUPPRESSION.SUPPRESSED_AT, Sql.NOW),
-                SUPPRESSION.RECIPIENT);
-        if (!isRefusal) {
-            db.update(SUPPRESSION)
-                    .set(SUPPRESSION.EMAIL_ID, emailId)
-                    .set(SUPPRESSION.REPLY, Sql.text(reply, SUPPRESSION.REPLY))
-                    .set(SUPPRESSION.ONLY_REFUSED, false)
-                    .set(SUPPRESSION.LISTED, isListed)
-                    .where(isRefusalOf(recipient))
-                    .execute();
-        }
+                db,
+                SUPPRESSION.RECIPIENT,
+                entries.stream()
+                        .map(entry -> Map.<Field<?>, Object>of(
+                                SUPPRESSION.RECIPIENT, entry.recipient(),
+                                SUPPRESSION.EMAIL_ID, entry.emailId(),
+                                SUPPRESSION.REPLY, Sql.text(entry.reply(), SUPPRESSION.REPLY),
+                                SUPPRESSION.ONLY_REFUSED, entry.isRefusal(),
+                                SUPPRESSION.LISTED, entry.isListed(),
+                                SUPPRESSION.SUPPRESSED_AT, Sql.NOW))
+                        .toList());
+    }
+
+    @Override
+    protected void replaceRefusal(Entry entry) {
+        db.update(SUPPRESSION)
+                .set(SUPPRESSION.EMAIL_ID, entry.emailId())
+                .set(SUPPRESSION.REPLY, Sql.text(entry.reply(), SUPPRESSION.REPLY))
+                .set(SUPPRESSION.ONLY_REFUSED, false)
+                .set(SUPPRESSION.LISTED, entry.isListed())
+                .where(isRefusalOf(entry.recipient()))
+                .execute();
     }
 
     @Override

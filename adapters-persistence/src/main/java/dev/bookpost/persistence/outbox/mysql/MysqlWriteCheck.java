@@ -31,8 +31,12 @@ public final class MysqlWriteCheck {
 
     private MysqlWriteCheck() {}
 
-    /** Takes the tables' qualified names, that of the emails first, and throws an {@link IllegalStateException} that names what to change. */
-    public static void run(DataSource database, List<String> tables, OutboxStore store) {
+    /**
+     * Takes the tables' qualified names, that of the emails first, and throws an {@link IllegalStateException} that names what to change.
+     * Returns those of the optional tables that lack a grant.
+     */
+    public static List<String> run(DataSource database, List<String> tables, List<String> optional, OutboxStore store) {
+        List<String> denied = new ArrayList<>();
         try {
             OwnConnections.call(database, connection -> {
                 try (ReadCommitted transaction = new ReadCommitted(connection, false);
@@ -42,7 +46,9 @@ public final class MysqlWriteCheck {
                     statement.execute(
                             "select id from " + tables.getFirst() + " where id is null for update skip locked");
                     tryWritesIfAllowed(statement, tables);
-
+                    optional.stream()
+                            .filter(table -> isDenied(statement, table))
+                            .forEach(denied::add);
                     transaction.commit();
                     return true;
                 }
@@ -59,6 +65,16 @@ public final class MysqlWriteCheck {
                         "The outbox cannot write to its tables: " + e.getMessage() + ". " + FIXES.get(e.getErrorCode()),
                         e);
             }
+        }
+        return denied;
+    }
+
+    private static boolean isDenied(Statement statement, String table) {
+        try {
+            tryWrites(statement, table);
+            return false;
+        } catch (SQLException e) {
+            return GRANT.equals(FIXES.get(e.getErrorCode()));
         }
     }
 

@@ -209,12 +209,19 @@ record OverviewQuery(DSLContext db, Instant now) {
                         .mapToDouble(DispatcherRecord::getSendsPerSecond)
                         .sum(),
                 running.stream().mapToInt(DispatcherRecord::getSlowSends).sum(),
-                db.select(BOUNCE.EMAIL_ID, recipient, BOUNCE.TYPE, BOUNCE.STATUS, BOUNCE.RECEIVED_AT)
+                db.select(
+                                BOUNCE.EMAIL_ID,
+                                recipient,
+                                BOUNCE.TYPE,
+                                BOUNCE.STATUS,
+                                BOUNCE.RECEIVED_AT,
+                                BOUNCE.EXPLANATION)
                         .from(BOUNCE)
                         .where(DSL.length(recipient).gt(0))
                         .orderBy(BOUNCE.RECEIVED_AT.desc())
                         .limit(RECENT_BOUNCES)
-                        .fetch(Records.mapping((id, address, type, status, at) -> new DeliveryFigures.BouncedEmail(
-                                id, address, new Bounce(BounceType.valueOf(type), status, at)))));
+                        .fetch(Records.mapping(
+                                (id, address, type, status, at, words) -> new DeliveryFigures.BouncedEmail(
+                                        id, address, new Bounce(BounceType.valueOf(type), status, at, words)))));
     }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jooq.BatchBindStep;
 import org.jooq.Condition;
@@ -166,6 +167,18 @@ final class Sql {
             if (!DUPLICATE_KEY.equals(e.sqlState())) { // H2's MERGE fails the same way after waiting for another insert
                 throw e;
             }
+        }
+    }
+
+    /** The same for several rows. H2 runs in this process, and takes them one by one. */
+    static <K> void insertIfAbsent(DSLContext db, TableField<?, K> key, List<Map<Field<?>, Object>> rows) {
+        for (var portion : Portions.ofSize(rows, isH2(db) ? 1 : ROWS_PER_STATEMENT)) {
+            InsertSetMoreStep<?> insert =
+                    db.insertInto(requireNonNull(key.getTable())).set(portion.getFirst());
+            for (var row : portion.subList(1, portion.size())) {
+                insert = insert.newRecord().set(row);
+            }
+            insertIfAbsent(insert, key);
         }
     }
 

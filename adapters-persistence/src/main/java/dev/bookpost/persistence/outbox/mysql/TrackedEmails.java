@@ -59,7 +59,8 @@ record TrackedEmails(DSLContext db) {
                                         new Bounce(
                                                 BounceType.valueOf(row.getType()),
                                                 row.getStatus(),
-                                                row.getReceivedAt()),
+                                                row.getReceivedAt(),
+                                                row.getExplanation()),
                                         row.getReportedAt()))));
         return rows.map(row -> track(row, bounces.getOrDefault(row.getId(), List.of())));
     }

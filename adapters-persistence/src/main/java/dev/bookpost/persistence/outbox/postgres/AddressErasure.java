@@ -92,6 +92,8 @@ final class AddressErasure {
         KeyRanges.forEach(transactions, EMAIL_SUPPRESSION.RECIPIENT, this::eraseFromSuppressions);
         KeyRanges.forEach(transactions, EMAIL_BOUNCE.EMAIL_ID, this::eraseFromExplanations);
         transactions.run(this::eraseFromSmallTables);
+        transactions.run(
+                db -> new JooqEvents(db).erase(address, this::contains, text -> text.replaceAll(wholeAddress, ERASED)));
     }
 
     private void eraseFromQueue(DSLContext db, Condition range) {

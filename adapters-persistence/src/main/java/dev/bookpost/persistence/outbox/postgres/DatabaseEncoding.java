@@ -9,8 +9,12 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HexFormat;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -45,17 +49,22 @@ final class DatabaseEncoding {
         }
     }
 
-    /** Returns a line of text as it is if the database can hold it, and otherwise in ASCII. It needs an open transaction. */
-    static @Nullable String storable(DSLContext db, @Nullable String text) {
-        if (text == null) {
-            return null;
-        }
-        String ascii = text.replaceAll("[^ -~]", "?");
-        return ascii.equals(text)
-                        || Savepoints.attempt(db, () -> db.fetchValue(DSL.val(text)))
-                                .isEmpty()
-                ? text
-                : ascii;
+    /**
+     * Returns a function that leaves each of these texts as it is if the database can hold it, and otherwise turns it into ASCII. It needs an
+     * open transaction, and asks the database once if that can hold them all.
+     */
+    static UnaryOperator<@Nullable String> storable(DSLContext db, Stream<@Nullable String> texts) {
+        boolean holdsAll = holds(db, texts.filter(Objects::nonNull).collect(Collectors.joining()));
+        return text -> holdsAll || text == null || holds(db, text) ? text : toAscii(text);
+    }
+
+    private static boolean holds(DSLContext db, String text) {
+        return toAscii(text).equals(text)
+                || Savepoints.attempt(db, () -> db.fetchValue(DSL.val(text))).isEmpty();
+    }
+
+    private static String toAscii(String text) {
+        return text.replaceAll("[^ -~]", "?");
     }
 
     /** PostgreSQL reports the first such character as bytes of UTF-8. */

@@ -3,7 +3,9 @@ package dev.bookpost.persistence.outbox.postgres;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.domain.outbox.store.Idleness;
 import dev.bookpost.persistence.outbox.sql.Autocommit;
+import dev.bookpost.persistence.outbox.sql.FreeEventsProbe;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record2;
+import org.jooq.Records;
 import org.jooq.SQLDialect;
 import org.jooq.conf.Settings;
 import org.jooq.conf.SettingsTools;
@@ -28,10 +31,17 @@ import org.jspecify.annotations.NullMarked;
 final class IdleCheck {
 
     private static final int TIMEOUT_SECONDS = 10;
+
+    /** A serializable read could make an application's transaction fail. */
+    private static final Condition IS_SERIALIZABLE = DSL.function(
+                    "current_setting", String.class, DSL.inline("transaction_isolation"))
+            .eq("serializable");
+
     private static final Field<Boolean> IS_IDLE = query();
 
     private final DataSource dataSource;
     private final Settings settings;
+    private final FreeEventsProbe events = new FreeEventsProbe(JooqEvents.EVENTS);
 
     /** Takes the settings that qualify the tables' names. */
     IdleCheck(DataSource dataSource, Settings qualifiedNames) {
@@ -42,8 +52,10 @@ final class IdleCheck {
                 .withQueryTimeout(TIMEOUT_SECONDS);
     }
 
-    boolean isIdle() {
-        return withoutTransaction(db -> db.fetchValue(IS_IDLE));
+    Idleness check() {
+        return events.check(hasFreeEvents -> withoutTransaction(
+                db -> db.select(IS_IDLE, DSL.when(IS_SERIALIZABLE, true).else_(DSL.field(hasFreeEvents)))
+                        .fetchSingle(Records.mapping(Idleness::new))));
     }
 
     /**
@@ -78,16 +90,13 @@ final class IdleCheck {
     }
 
     private static Field<Boolean> query() {
-        // A serializable read could make an application's transaction fail.
-        Condition isSerializable = DSL.function("current_setting", String.class, DSL.inline("transaction_isolation"))
-                .eq("serializable");
         Condition hasNoWork = first(ClaimQueries.IS_WAITING, EMAIL_OUTBOX.NEXT_ATTEMPT_AT, ClaimQueries.IS_DUE)
                 .isNull()
                 .and(first(EMAIL_OUTBOX.LEASE.isNotNull(), EMAIL_OUTBOX.NEXT_ATTEMPT_AT, ClaimQueries.IS_DUE)
                         .isNull())
                 .and(first(ParkedGroups.IS_PARKED, EMAIL_OUTBOX.GROUP_KEY, DSL.noCondition())
                         .isNull());
-        return DSL.when(isSerializable, false).else_(DSL.field(hasNoWork));
+        return DSL.when(IS_SERIALIZABLE, false).else_(DSL.field(hasNoWork));
     }
 
     /** Reads the first entry of a partial index. With EXISTS, the planner may expect an early match and scan the table. */

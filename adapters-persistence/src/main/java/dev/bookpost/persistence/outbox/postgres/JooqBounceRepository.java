@@ -11,123 +11,122 @@ import static org.jooq.impl.DSL.select;
 
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
-import dev.bookpost.domain.outbox.bounces.BounceRepository;
 import dev.bookpost.domain.outbox.bounces.DatedBounce;
-import dev.bookpost.domain.outbox.contents.TrackingCode;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.health.DeliveryFigures;
-import dev.bookpost.persistence.jdbc.JdbcTransactions;
-import dev.bookpost.persistence.outbox.sql.EarlierBounces;
+import dev.bookpost.domain.outbox.providers.DeliveryRepository;
+import dev.bookpost.persistence.outbox.sql.IdLists;
+import dev.bookpost.persistence.outbox.sql.KeyRanges;
+import dev.bookpost.persistence.outbox.sql.SqlBounces;
+import dev.bookpost.persistence.outbox.sql.SqlSuppressions;
+import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.UUID;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.Record2;
+import org.jooq.Record4;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Stores bounces in PostgreSQL. */
 @NullMarked
-public final class JooqBounceRepository implements BounceRepository {
+public final class JooqBounceRepository extends SqlBounces {
 
     private static final int MAX_RECENT = 10;
     private static final Field<BounceType> TYPE = EMAIL_BOUNCE.TYPE.convertFrom(BounceType::valueOf);
 
     /** The bounces of the selected row of {@code EMAIL}. */
-    static final Field<List<DatedBounce>> OF_EMAIL = multiset(
-                    select(TYPE, EMAIL_BOUNCE.STATUS, EMAIL_BOUNCE.RECEIVED_AT, EMAIL_BOUNCE.REPORTED_AT)
-                            .from(EMAIL_BOUNCE)
-                            .where(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL.ID)))
+    static final Field<List<DatedBounce>> OF_EMAIL = multiset(select(
+                            TYPE,
+                            EMAIL_BOUNCE.STATUS,
+                            EMAIL_BOUNCE.RECEIVED_AT,
+                            EMAIL_BOUNCE.EXPLANATION,
+                            EMAIL_BOUNCE.REPORTED_AT)
+                    .from(EMAIL_BOUNCE)
+                    .where(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL.ID)))
             .as("bounce")
-            .convertFrom(rows -> rows.map(mapping(
-                    (type, status, at, reportedAt) -> new DatedBounce(new Bounce(type, status, at), reportedAt))));
+            .convertFrom(rows -> rows.map(mapping((type, status, at, words, reportedAt) ->
+                    new DatedBounce(new Bounce(type, status, at, words), reportedAt))));
 
-    private final JdbcTransactions transactions;
-
-    public JooqBounceRepository(JdbcTransactions transactions) {
-        this.transactions = transactions;
+    public JooqBounceRepository(KeyRanges.Transactions transactions) {
+        super(transactions, JooqResendRepository.TABLES);
     }
 
+    /** Uses one statement for both tables, because an email may be moving from one to the other. */
     @Override
-    public boolean awaits(TrackingCode code, EmailAddress recipient, BounceType type) {
-        return transactions.call(
-                db -> !has(db, code.emailId(), type) && recipientOf(db, code).equals(Optional.of(recipient)));
-    }
-
-    @Override
-    public boolean has(UUID emailId, BounceType type) {
-        return transactions.call(db -> has(db, emailId, type));
-    }
-
-    private static boolean has(DSLContext db, UUID emailId, BounceType type) {
-        return db.fetchExists(EMAIL_BOUNCE, EMAIL_BOUNCE.EMAIL_ID.eq(emailId), EMAIL_BOUNCE.TYPE.eq(type.name()));
-    }
-
-    @Override
-    public Optional<EmailAddress> recipientOf(TrackingCode code) {
-        return transactions.call(db -> recipientOf(db, code));
-    }
-
-    /** Uses one statement for both tables, because the email may be moving from one to the other. */
-    private static Optional<EmailAddress> recipientOf(DSLContext db, TrackingCode code) {
-        return db.select(EMAIL_HISTORY.RECIPIENT)
+    protected List<Record4<UUID, UUID, String, Boolean>> readEmails(DSLContext db, Collection<UUID> ids) {
+        return db.select(EMAIL_HISTORY.ID, EMAIL_HISTORY.TRACKING_ID, EMAIL_HISTORY.RECIPIENT, EMAIL_HISTORY.UNCERTAIN)
                 .from(EMAIL_HISTORY)
-                .where(EMAIL_HISTORY.ID.eq(code.emailId()))
-                .and(EMAIL_HISTORY.TRACKING_ID.eq(code.secret()))
-                .unionAll(select(EMAIL_OUTBOX.RECIPIENT)
+                .where(IdLists.contain(db, EMAIL_HISTORY.ID, ids))
+                .unionAll(select(
+                                EMAIL_OUTBOX.ID,
+                                EMAIL_OUTBOX.TRACKING_ID,
+                                EMAIL_OUTBOX.RECIPIENT,
+                                EMAIL_OUTBOX.UNCERTAIN)
                         .from(EMAIL_OUTBOX)
-                        .where(EMAIL_OUTBOX.ID.eq(code.emailId()))
-                        .and(EMAIL_OUTBOX.TRACKING_ID.eq(code.secret())))
-                .limit(1)
-                .fetchOptional(EMAIL_HISTORY.RECIPIENT)
-                .flatMap(EmailAddress::parseAnyHost);
+                        .where(IdLists.contain(db, EMAIL_OUTBOX.ID, ids)))
+                .fetch();
     }
 
     @Override
-    public List<TrackingCode> findCombined(TrackingCode ofMessage) {
-        return transactions.call(db -> new JooqDeliveries(db).findCodes(ofMessage.text()));
+    protected void lockEmails(DSLContext db, List<UUID> ids) {
+        db.selectOne()
+                .from(EMAIL_OUTBOX)
+                .where(IdLists.contain(db, EMAIL_OUTBOX.ID, ids))
+                .orderBy(EMAIL_OUTBOX.ID)
+                .forKeyShare()
+                .execute();
+        db.selectOne()
+                .from(EMAIL_HISTORY)
+                .where(IdLists.contain(db, EMAIL_HISTORY.ID, ids))
+                .orderBy(EMAIL_HISTORY.ID)
+                .forShare()
+                .execute();
     }
 
     @Override
-    public boolean add(UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
-        return transactions.call(db -> {
-            boolean isFirst = insert(db, emailId, type, status, details);
-            waitForErasure(db, emailId);
-            if (!isFirst
-                    && !(new EarlierBounces(db, JooqResendRepository.TABLES)
-                                    .deleteIfReplaced(emailId, type, details.reportedAt())
-                            && insert(db, emailId, type, status, details))) {
-                return false;
-            }
-            Record2<String, UUID> email = db.select(EMAIL.RECIPIENT, EMAIL.REFERENCE)
-                    .from(EMAIL)
-                    .where(EMAIL.ID.eq(emailId), EMAIL.RECIPIENT.ne(""))
-                    .fetchOne();
-            if (email == null) {
-                deleteExplanations(db, List.of(emailId));
-            } else if (type == BounceType.HARD) {
-                new JooqSuppressions(db).addBounced(email.value1(), emailId, email.value2(), status, details);
-            }
-            return true;
-        });
+    protected List<NewBounce> insert(DSLContext db, List<NewBounce> portion) {
+        var storable = DatabaseEncoding.storable(
+                db, portion.stream().map(bounce -> bounce.details().explanation()));
+        var insert = db.insertInto(
+                EMAIL_BOUNCE,
+                EMAIL_BOUNCE.EMAIL_ID,
+                EMAIL_BOUNCE.TYPE,
+                EMAIL_BOUNCE.STATUS,
+                EMAIL_BOUNCE.AT_FORWARD,
+                EMAIL_BOUNCE.EXPLANATION,
+                EMAIL_BOUNCE.LISTED,
+                EMAIL_BOUNCE.REPORTED_AT);
+        for (NewBounce bounce : portion) {
+            BounceDetails details = bounce.details();
+            insert = insert.values(
+                    bounce.emailId(),
+                    bounce.type().name(),
+                    bounce.status(),
+                    details.isAtForward(),
+                    storable.apply(details.explanation()),
+                    details.isListed(),
+                    details.reportedAt());
+        }
+        Map<UUID, List<String>> inserted = insert.onConflictDoNothing()
+                .returningResult(EMAIL_BOUNCE.EMAIL_ID, EMAIL_BOUNCE.TYPE)
+                .fetchGroups(EMAIL_BOUNCE.EMAIL_ID, EMAIL_BOUNCE.TYPE);
+        return portion.stream()
+                .filter(bounce -> inserted.getOrDefault(bounce.emailId(), List.of())
+                        .contains(bounce.type().name()))
+                .toList();
     }
 
-    private static boolean insert(
-            DSLContext db, UUID emailId, BounceType type, @Nullable String status, BounceDetails details) {
-        return db.insertInto(EMAIL_BOUNCE)
-                        .set(EMAIL_BOUNCE.EMAIL_ID, emailId)
-                        .set(EMAIL_BOUNCE.TYPE, type.name())
-                        .set(EMAIL_BOUNCE.STATUS, status)
-                        .set(EMAIL_BOUNCE.AT_FORWARD, details.isAtForward())
-                        .set(EMAIL_BOUNCE.EXPLANATION, DatabaseEncoding.storable(db, details.explanation()))
-                        .set(EMAIL_BOUNCE.LISTED, details.isListed())
-                        .set(EMAIL_BOUNCE.REPORTED_AT, details.reportedAt())
-                        .onConflictDoNothing()
-                        .execute()
-                > 0;
+    @Override
+    protected SqlSuppressions suppressions(DSLContext db) {
+        return new JooqSuppressions(db);
+    }
+
+    @Override
+    protected DeliveryRepository deliveries(DSLContext db) {
+        return new JooqDeliveries(db);
     }
 
     /** Takes emails whose recipient has been erased. */
@@ -138,33 +137,20 @@ public final class JooqBounceRepository implements BounceRepository {
                 .execute();
     }
 
-    /** Without these locks, the explanation or the suppression could bring back an address that is being erased. */
-    private static void waitForErasure(DSLContext db, UUID emailId) {
-        db.selectOne()
-                .from(EMAIL_OUTBOX)
-                .where(EMAIL_OUTBOX.ID.eq(emailId))
-                .forKeyShare()
-                .execute();
-        db.selectOne()
-                .from(EMAIL_HISTORY)
-                .where(EMAIL_HISTORY.ID.eq(emailId))
-                .forShare()
-                .execute();
-    }
-
-    @Override
-    public int count(BounceType type) {
-        return transactions.call(db -> db.fetchCount(EMAIL_BOUNCE, EMAIL_BOUNCE.TYPE.eq(type.name())));
-    }
-
     static Field<List<DeliveryFigures.BouncedEmail>> recent() {
         Field<String> recipient = field(select(EMAIL.RECIPIENT).from(EMAIL).where(EMAIL.ID.eq(EMAIL_BOUNCE.EMAIL_ID)));
-        return multiset(select(EMAIL_BOUNCE.EMAIL_ID, recipient, TYPE, EMAIL_BOUNCE.STATUS, EMAIL_BOUNCE.RECEIVED_AT)
+        return multiset(select(
+                                EMAIL_BOUNCE.EMAIL_ID,
+                                recipient,
+                                TYPE,
+                                EMAIL_BOUNCE.STATUS,
+                                EMAIL_BOUNCE.RECEIVED_AT,
+                                EMAIL_BOUNCE.EXPLANATION)
                         .from(EMAIL_BOUNCE)
                         .where(recipient.ne(""))
                         .orderBy(EMAIL_BOUNCE.RECEIVED_AT.desc())
                         .limit(MAX_RECENT))
-                .convertFrom(rows -> rows.map(mapping((id, address, type, status, at) ->
-                        new DeliveryFigures.BouncedEmail(id, address, new Bounce(type, status, at)))));
+                .convertFrom(rows -> rows.map(mapping((id, address, type, status, at, words) ->
+                        new DeliveryFigures.BouncedEmail(id, address, new Bounce(type, status, at, words)))));
     }
 }

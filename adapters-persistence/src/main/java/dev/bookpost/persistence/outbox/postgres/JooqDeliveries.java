@@ -17,11 +17,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jooq.types.DayToSecond;
 import org.jspecify.annotations.NullMarked;
@@ -55,37 +56,38 @@ final class JooqDeliveries extends SqlDeliveries {
     }
 
     @Override
+    protected Table<?> recordsByKey() {
+        return DELIVERY;
+    }
+
+    @Override
     protected Field<Instant> ago(Duration time) {
         return currentInstant().sub(DayToSecond.valueOf(time));
     }
 
-    @Override
-    protected Condition isOneOf(Collection<UUID> ids) {
-        return DELIVERY.EMAIL_ID.eq(DSL.any(ids.toArray(UUID[]::new)));
-    }
-
     /** Uses one statement for both tables, because the email may be moving from one to the other. */
     @Override
-    public List<TrackingCode> findCodes(String providerId) {
+    public Map<String, List<TrackingCode>> findCodes(Collection<String> providerIds) {
         Field<UUID> secret = DSL.coalesce(EMAIL_HISTORY.TRACKING_ID, EMAIL_OUTBOX.TRACKING_ID);
-        return db.select(DELIVERY.EMAIL_ID, secret)
+        return db.select(DELIVERY.EMAIL_ID, secret, DELIVERY.PROVIDER_ID)
                 .from(DELIVERY)
                 .leftJoin(EMAIL_HISTORY)
                 .on(EMAIL_HISTORY.ID.eq(DELIVERY.EMAIL_ID))
                 .leftJoin(EMAIL_OUTBOX)
                 .on(EMAIL_OUTBOX.ID.eq(DELIVERY.EMAIL_ID))
-                .where(DELIVERY.PROVIDER_ID.eq(providerId), secret.isNotNull())
-                .fetch(row -> new TrackingCode(row.value1(), row.value2()));
+                .where(DELIVERY.PROVIDER_ID.in(providerIds), secret.isNotNull())
+                .fetchGroups(DELIVERY.PROVIDER_ID, row -> new TrackingCode(row.value1(), row.value2()));
     }
 
     @Override
-    public Optional<Mail> lockUnfinished(UUID id) {
+    public List<Mail> lockUnfinished(Collection<UUID> ids) {
         return db.select(MailRows.COLUMNS)
                 .select(ClaimQueries.READ_AT, EMAIL_OUTBOX.DEAD)
                 .from(EMAIL_OUTBOX)
-                .where(EMAIL_OUTBOX.ID.eq(id))
+                .where(JooqOutboxRepository.isOneOf(ids))
+                .orderBy(EMAIL_OUTBOX.ID)
                 .forUpdate()
-                .fetchOptional(row -> {
+                .fetch(row -> {
                     Mail mail = MailRows.toMail(row::get, "", row.get(ClaimQueries.READ_AT), false);
                     return row.get(EMAIL_OUTBOX.DEAD) ? mail.with(asDead(mail.progress())) : mail;
                 });

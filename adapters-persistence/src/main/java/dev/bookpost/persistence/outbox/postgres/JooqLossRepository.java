@@ -80,6 +80,7 @@ final class JooqLossRepository extends SqlLossRepository {
     @Override
     public List<DeadEmail> latestDead(int limit) {
         return db.select(
+                        EMAIL_OUTBOX.ID,
                         JooqProvisional.REASONS.name().convertFrom(Reason::valueOf),
                         DSL.field(JooqRestoreRepository.IS_SET_ASIDE),
                         EMAIL_OUTBOX.NEXT_ATTEMPT_AT,

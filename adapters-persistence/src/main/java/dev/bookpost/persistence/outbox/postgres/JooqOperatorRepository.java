@@ -18,9 +18,11 @@ import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.actionlog.LogEntry;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
+import dev.bookpost.domain.outbox.bounces.BounceRepository;
 import dev.bookpost.domain.outbox.bounces.MailboxStatus;
 import dev.bookpost.domain.outbox.bounces.SuppressionRepository;
 import dev.bookpost.domain.outbox.capture.CaptureRepository;
+import dev.bookpost.domain.outbox.events.EventRepository;
 import dev.bookpost.domain.outbox.health.BusyRecipient;
 import dev.bookpost.domain.outbox.health.Overview;
 import dev.bookpost.domain.outbox.health.Overview.DeadGroup;
@@ -63,7 +65,7 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jooq.types.DayToSecond;
 
-/** @param origin the mark for copies */
+/** @param origin the mark for copies of unmarked emails */
 public record JooqOperatorRepository(DSLContext db, Origin origin) implements OperatorRepository {
 
     private static final Condition IS_DEAD = EMAIL_OUTBOX.STATE.eq(nameOf(MailState.DEAD));
@@ -522,5 +524,15 @@ public record JooqOperatorRepository(DSLContext db, Origin origin) implements Op
                 MailState.DISCARDED, Reason.TOO_OLD);
         int batch = Math.max(Math.max(deleted, discarded), new JooqDeliveries(db).forget(before, limit));
         return batch == limit ? limit : Math.max(batch, JooqOutboxStore.tally(db).deleteOld(now(), limit));
+    }
+
+    @Override
+    public EventRepository events() {
+        return new JooqEvents(db);
+    }
+
+    @Override
+    public BounceRepository bounces() {
+        return new JooqBounceRepository(KeyRanges.within(db));
     }
 }

@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox.postgres;
 
+import java.util.Map;
 import static dev.bookpost.persistence.generated.Tables.*;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_CAPTURE;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
@@ -119,6 +120,14 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
                 .where(EMAIL.REFERENCE.eq(any(references.toArray(UUID[]::new))))
                 .orderBy(EMAIL.SEQ)
                 .fetch(JooqOutbox::toTrackedMail);
+    }
+
+    @Override
+    public Map<String, List<String>> recipientsByKind(Collection<UUID> references) {
+        return db.selectDistinct(EMAIL.KIND, EMAIL.RECIPIENT)
+                .from(EMAIL)
+                .where(EMAIL.REFERENCE.eq(any(references.toArray(UUID[]::new))), EMAIL.RECIPIENT.ne(""))
+                .fetchGroups(EMAIL.KIND, EMAIL.RECIPIENT);
     }
 
     static SelectJoinStep<Record> selectTracked(DSLContext db) {

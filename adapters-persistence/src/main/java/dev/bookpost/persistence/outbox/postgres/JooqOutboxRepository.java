@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.jooq.impl.DSL.*;
 
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.events.EventRepository;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.origins.Origin;
@@ -197,5 +198,10 @@ public record JooqOutboxRepository(
 
     static Condition isOneOf(Collection<UUID> ids) {
         return EMAIL_OUTBOX.ID.eq(any(ids.toArray(UUID[]::new)));
+    }
+
+    @Override
+    public EventRepository events() {
+        return new JooqEvents(db);
     }
 }

@@ -17,6 +17,7 @@ import dev.bookpost.domain.outbox.contents.SiblingEmails;
 import dev.bookpost.domain.outbox.health.AlertRepository;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.origins.Origin;
+import dev.bookpost.domain.outbox.store.Idleness;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.domain.outbox.store.OutboxStore;
@@ -115,8 +116,8 @@ public final class JooqOutboxStore implements OutboxStore {
     }
 
     @Override
-    public boolean isIdle() {
-        return idleCheck.isIdle();
+    public Idleness idleness() {
+        return idleCheck.check();
     }
 
     @Override
@@ -137,7 +138,7 @@ public final class JooqOutboxStore implements OutboxStore {
 
     @Override
     public BounceRepository bounces() {
-        return new JooqBounceRepository(transactions);
+        return new JooqBounceRepository(transactions::call);
     }
 
     @Override

@@ -131,7 +131,7 @@ final class JooqResendRepository extends SqlResendRepository {
         this(db, Origin.UNMARKED);
     }
 
-    /** Takes the mark for copies. */
+    /** A copy gets its original's origin, or this one if the original is unmarked. */
     JooqResendRepository(DSLContext db, Origin origin) {
         super(db, TABLES);
         this.origin = origin;
@@ -202,11 +202,19 @@ final class JooqResendRepository extends SqlResendRepository {
                         EMAIL_OUTBOX.PAYLOAD,
                         DSL.val(CopyPayload.of(copy).merged()).cast(SQLDataType.JSONB))
                 .set(EMAIL_OUTBOX.SUBJECT, copy.keptSubject())
-                .set(EMAIL_OUTBOX.ORIGIN, origin.id())
+                .set(EMAIL_OUTBOX.ORIGIN, originOfCopy(original.id()))
                 .set(EMAIL_OUTBOX.BULK, copy.contents().bulk())
                 .set(EMAIL_OUTBOX.EXPIRES_AT, copy.contents().expiresAt())
                 .execute();
         return id;
+    }
+
+    private Field<String> originOfCopy(UUID original) {
+        Field<String> ofDead =
+                DSL.field(DSL.select(EMAIL_OUTBOX.ORIGIN).from(EMAIL_OUTBOX).where(EMAIL_OUTBOX.ID.eq(original)));
+        Field<String> ofKept =
+                DSL.field(DSL.select(EMAIL_KEPT.ORIGIN).from(EMAIL_KEPT).where(EMAIL_KEPT.EMAIL_ID.eq(original)));
+        return DSL.coalesce(DSL.nullif(DSL.coalesce(ofDead, ofKept), Origin.UNMARKED.id()), DSL.val(origin.id()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.bookpost.persistence.outbox.postgres;
 
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.events.EventRepository;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.origins.Origin;
@@ -187,5 +188,10 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
     @Override
     public Optional<Duration> timeUntilNextDue() {
         return repository.timeUntilNextDue();
+    }
+
+    @Override
+    public EventRepository events() {
+        return repository.events();
     }
 }

@@ -26,6 +26,7 @@ final class MailRows {
             EMAIL_OUTBOX.ID,
             EMAIL_OUTBOX.KIND,
             EMAIL_OUTBOX.REFERENCE,
+            EMAIL_OUTBOX.REFERENCE_TEXT,
             EMAIL_OUTBOX.RECIPIENT,
             EMAIL_OUTBOX.LOCALE,
             EMAIL_OUTBOX.DUE_AT,
@@ -66,7 +67,8 @@ final class MailRows {
                 progress(row),
                 StoredJson.readLog(row.get(EMAIL_OUTBOX.LOG).data()),
                 row.getOrNull(EMAIL_OUTBOX.TRACKING_ID),
-                publication(row));
+                publication(row),
+                row.getOrNull(EMAIL_OUTBOX.REFERENCE_TEXT));
     }
 
     private static MailProgress progress(Row row) {

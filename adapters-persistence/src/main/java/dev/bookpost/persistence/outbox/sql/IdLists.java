@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Selects rows by hundreds of ids. */
 @NullMarked
-final class IdLists {
+public final class IdLists {
 
     private IdLists() {}
 
@@ -20,7 +20,7 @@ final class IdLists {
      * On PostgreSQL, the ids are one array inside a subquery, which hides their number from the planner. Otherwise it examines each id,
      * and may then read a whole table of bounces or copies for every batch.
      */
-    static Condition contain(DSLContext db, Field<UUID> column, Collection<UUID> ids) {
+    public static Condition contain(DSLContext db, Field<UUID> column, Collection<UUID> ids) {
         if (db.family() != SQLDialect.POSTGRES) {
             return column.in(ids);
         }

@@ -169,7 +169,7 @@ final class LossStatusQuery {
                 .select(bounces.datedColumns())
                 .select(otherColumns)
                 .select(outcomes.dismissedAt(), providerFailure, encodedRepair, uncertainCopies, ownLink)
-                .select(bounces.atForward(), bounces.listed(), bounces.explanation())
+                .select(bounces.atForward(), bounces.listed())
                 .from(
                         hasLinks
                                 ? joined.leftJoin(tableOf(links.copyId()))
@@ -240,7 +240,8 @@ final class LossStatusQuery {
                 BounceType.valueOf(worst.get(bounces.type())),
                 worst.get(bounces.status()),
                 Collections.min(
-                        rows.stream().map(row -> row.get(bounces.receivedAt())).toList()));
+                        rows.stream().map(row -> row.get(bounces.receivedAt())).toList()),
+                details.explanation());
         return UndeliveredEmail.bounced(id, recipient, bounce, details, worst.get(providerFailure), finishedAt);
     }
 }

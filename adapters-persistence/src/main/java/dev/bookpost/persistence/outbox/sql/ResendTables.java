@@ -150,13 +150,17 @@ public record ResendTables(
             Field<Instant> reportedAt) {
 
         List<Field<?>> datedColumns() {
-            return List.of(type, status, receivedAt, reportedAt);
+            return List.of(type, status, receivedAt, reportedAt, explanation);
         }
 
         /** Takes a row that has the {@link #datedColumns}. */
         DatedBounce readDated(Record row) {
             return new DatedBounce(
-                    new Bounce(BounceType.valueOf(row.get(type)), row.get(status), row.get(receivedAt)),
+                    new Bounce(
+                            BounceType.valueOf(row.get(type)),
+                            row.get(status),
+                            row.get(receivedAt),
+                            row.get(explanation)),
                     row.get(reportedAt));
         }
     }

@@ -94,7 +94,7 @@ public final class Savepoints {
         }
     }
 
-    private static boolean isDenied(DataAccessException failure) {
+    static boolean isDenied(DataAccessException failure) {
         return failure.getCause() instanceof SQLException cause
                 && (DENIED_STATES.contains(String.valueOf(cause.getSQLState()))
                         || DENIED_CODES.contains(cause.getErrorCode()));

@@ -66,13 +66,17 @@ public abstract class SqlDeliveries implements DeliveryRepository {
     /** Returns the database's time this long ago. */
     protected abstract Field<Instant> ago(Duration time);
 
-    /** Selects the records of these emails. */
-    protected abstract Condition isOneOf(Collection<UUID> ids);
+    /** Returns the table of records for a query that has their ids. */
+    protected abstract Table<?> recordsByKey();
+
+    private Condition isOneOf(Collection<UUID> ids) {
+        return IdLists.contain(db, records.emailId(), ids);
+    }
 
     @Override
     public Map<UUID, Assignment> findAssignments(Collection<UUID> ids) {
         return db.select(records.emailId(), records.provider(), records.keyGeneration(), records.assignedAt())
-                .from(recordTable)
+                .from(recordsByKey())
                 .where(isOneOf(ids))
                 .fetchMap(records.emailId(), row -> new Assignment(row.value2(), row.value3(), row.value4()));
     }
@@ -85,7 +89,7 @@ public abstract class SqlDeliveries implements DeliveryRepository {
                         records.providerId(),
                         records.deliveredAt(),
                         records.failure())
-                .from(recordTable)
+                .from(recordsByKey())
                 .where(isOneOf(ids))
                 .fetchMap(
                         records.emailId(), row -> new Delivery(row.value2(), row.value3(), row.value4(), row.value5()));

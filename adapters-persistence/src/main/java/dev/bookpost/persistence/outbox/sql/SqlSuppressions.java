@@ -10,14 +10,19 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.KnownEmail;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.bounces.SuppressedAddress;
 import dev.bookpost.domain.outbox.bounces.SuppressedAddress.Source;
 import dev.bookpost.domain.outbox.bounces.SuppressionRepository;
 import dev.bookpost.domain.outbox.capture.Captures;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
+import dev.bookpost.domain.outbox.store.Portions;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -55,22 +60,48 @@ public abstract class SqlSuppressions implements SuppressionRepository {
         table = requireNonNull(columns.recipient().getTable());
     }
 
-    /** Keeps the first reason, except that a bounce or a provider's list replaces a refusal. */
-    protected abstract void add(
-            String recipient,
-            UUID emailId,
-            @Nullable UUID reference,
-            String reply,
-            boolean isRefusal,
-            boolean isListed);
+    /** A suppression to store. */
+    protected record Entry(String recipient, UUID emailId, String reply, boolean isRefusal, boolean isListed) {}
 
-    /** Suppresses the recipient of an email that had a hard bounce. */
-    public void addBounced(
-            String recipient, UUID emailId, @Nullable UUID reference, @Nullable String status, BounceDetails details) {
-        String reply = details.saysOnlyListed(status)
+    /** Leaves the addresses that are already suppressed as they are. Takes up to 100 different ones. */
+    protected abstract void insertIfAbsent(List<Entry> entries);
+
+    /** Overwrites the suppression of this address, if that is only a refusal. */
+    protected abstract void replaceRefusal(Entry entry);
+
+    /** Keeps the first reason, except that a bounce or a provider's list replaces a refusal. Sorting keeps two writers from deadlocking. */
+    private void add(List<Entry> entries) {
+        Map<String, Entry> byRecipient = new TreeMap<>();
+        entries.forEach(entry -> byRecipient.putIfAbsent(entry.recipient(), entry));
+        Portions.ofSize(List.copyOf(byRecipient.values()), 100).forEach(this::insertIfAbsent);
+        byRecipient.values().removeIf(Entry::isRefusal);
+        if (!byRecipient.isEmpty()) {
+            db.select(columns.recipient())
+                    .from(table)
+                    .where(
+                            columns.recipient().in(byRecipient.keySet()),
+                            columns.onlyRefused().isTrue())
+                    .fetch(columns.recipient())
+                    .forEach(recipient -> replaceRefusal(requireNonNull(byRecipient.get(recipient))));
+        }
+    }
+
+    /** Suppresses the recipients of emails that had a hard bounce. */
+    void addBounced(List<NewBounce> bounces, Map<UUID, KnownEmail> emails) {
+        add(bounces.stream()
+                .map(bounce -> new Entry(
+                        requireNonNull(emails.get(bounce.emailId())).recipient().value(),
+                        bounce.emailId(),
+                        replyOf(bounce.status(), bounce.details()),
+                        false,
+                        bounce.details().isListed()))
+                .toList());
+    }
+
+    private static String replyOf(@Nullable String status, BounceDetails details) {
+        return details.saysOnlyListed(status)
                 ? "The address is on the provider's suppression list"
-                : DOES_NOT_EXIST + (status == null ? " or is on the provider's suppression list" : " (" + status + ")");
-        add(recipient, emailId, reference, reply, false, details.isListed());
+                : DOES_NOT_EXIST + (status == null ? "" : " (" + status + ")");
     }
 
     /** Takes an email that has just been saved. It suppresses an address that does not exist, and unblocks one that took the email. */
@@ -80,7 +111,7 @@ public abstract class SqlSuppressions implements SuppressionRepository {
             // A provider answers from its list, with an HTTP 4xx or an event.
             Attempt last = mail.log().getLast();
             boolean isRefusal = last.code() >= 500;
-            add(mail.recipient(), mail.id(), mail.reference(), last.text(), isRefusal, !isRefusal);
+            add(List.of(new Entry(mail.recipient(), mail.id(), last.text(), isRefusal, !isRefusal)));
         } else if (mail.progress().state() == MailState.SENT && mail.suppressed() && !Captures.wasCaptured(mail)) {
             db.deleteFrom(table).where(isRefusalOf(mail.recipient())).execute();
         }
@@ -182,18 +213,24 @@ public abstract class SqlSuppressions implements SuppressionRepository {
 
     /** Whether the email that caused the suppression has such a row in another table. */
     private Condition hasRowIn(TableField<?, UUID> emailId, Condition condition) {
-        return DSL.exists(DSL.selectOne().from(emailId.getTable()).where(emailId.eq(columns.emailId()), condition));
+        return hasAny(
+                ResendTables.tableOf(emailId), emailId.eq(columns.emailId()).and(condition));
     }
 
     private Condition hasComplained() {
         ResendTables.Emails emails = columns.others().emails();
         ResendTables.Bounces bounces = columns.others().bounces();
-        return DSL.exists(DSL.selectOne()
-                .from(emails.id().getTable())
-                .join(bounces.emailId().getTable())
-                .on(bounces.emailId().eq(emails.id()))
-                .where(
-                        emails.recipient().eq(columns.recipient()),
-                        bounces.type().eq(BounceType.COMPLAINT.name())));
+        Condition isComplaint =
+                bounces.emailId().eq(emails.id()).and(bounces.type().eq(BounceType.COMPLAINT.name()));
+        return hasAny(
+                ResendTables.tableOf(emails.id()),
+                emails.recipient()
+                        .eq(columns.recipient())
+                        .and(hasAny(ResendTables.tableOf(bounces.emailId()), isComplaint)));
+    }
+
+    /** Counts, because PostgreSQL may answer EXISTS by hashing the whole table, even for one page of addresses. */
+    private static Condition hasAny(Table<?> other, Condition condition) {
+        return DSL.field(DSL.selectCount().from(other).where(condition)).gt(DSL.inline(0));
     }
 }

@@ -38,7 +38,7 @@ public final class BrevoEvents implements EventParser {
     public List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
             throws NotAuthenticException {
         WebhookProofs.requirePassword(header.apply("Authorization"), secret);
-        return EventBatch.read(Provider.BREVO, body, BrevoEvents::read);
+        return EventBatch.read(body, BrevoEvents::read);
     }
 
     private static List<DeliveryEvent> read(JsonNode event) {
@@ -52,12 +52,14 @@ public final class BrevoEvents implements EventParser {
         return switch (textOf(event.path("event"))) {
             case "delivered" -> email.events(Type.DELIVERED, to, time, "");
             case "spam", "complaint" -> email.events(Type.COMPLAINT, to, time, "");
-            case "hard_bounce", "invalid_email" -> email.permanentlyBounced(to, time, reason);
+            case "hard_bounce" -> email.permanentlyBounced(to, time, reason);
+            case "invalid_email" -> email.permanentlyBounced(to, time, ReportedEmail.ofInvalidAddress(reason));
             case "soft_bounce" -> email.events(Type.SOFT_BOUNCE, to, time, reason);
             case "blocked" ->
                 email.events(
                         Type.SUPPRESSED, to, time, reason.isEmpty() ? "The address is on Brevo's blocklist." : reason);
-            case "error" -> email.events(ReportedEmail.failure(reason), to, time, reason);
+            // Without credits, Brevo queues emails. So a quota in this reason is the recipient's.
+            case "error" -> email.events(Type.FAILED, to, time, reason);
             case "request", "deferred" -> email.accepted(to, time);
             default -> email.engaged(to, time);
         };

@@ -8,20 +8,17 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.outbox.providers.DeliveryEvent;
-import dev.bookpost.domain.outbox.providers.Provider;
+import dev.bookpost.domain.outbox.providers.EventParser;
+import dev.bookpost.providers.outbox.api.JsonBody;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads an authentic request that has one event or an array of them. Only one event is in memory as a tree at a time. */
 @NullMarked
 final class EventBatch {
-
-    private static final Logger log = LoggerFactory.getLogger(EventBatch.class);
 
     /** Events quote other servers' replies and browsers' names, and one bad character in those must not cost the whole batch. */
     private static final ObjectReader LENIENT = JsonMapper.builder()
@@ -32,8 +29,8 @@ final class EventBatch {
 
     private EventBatch() {}
 
-    /** If the JSON breaks off, it returns the events before that. Asking for the request again would not help. */
-    static List<DeliveryEvent> read(Provider provider, byte[] body, Function<JsonNode, List<DeliveryEvent>> readOne) {
+    /** If the JSON breaks off, it throws an exception that has the events before that. */
+    static List<DeliveryEvent> read(byte[] body, Function<JsonNode, List<DeliveryEvent>> readOne) {
         List<DeliveryEvent> events = new ArrayList<>();
         String text = new String(body, UTF_8); // replaces invalid bytes
         try (MappingIterator<JsonNode> each =
@@ -45,11 +42,17 @@ final class EventBatch {
                 }
             }
         } catch (IOException e) {
-            log.warn(
-                    "Ignored the rest of a request from {}, because it is not JSON. Events read before that: {}",
-                    provider.title(),
-                    events.size());
+            throw new EventParser.UnreadableException(events);
         }
         return events;
+    }
+
+    /** Reads the request of a provider that sends one event at a time. */
+    static JsonNode readOne(byte[] body) {
+        JsonNode json = JsonBody.read(body);
+        if (json.isMissingNode()) {
+            throw new EventParser.UnreadableException(List.of());
+        }
+        return json;
     }
 }

@@ -50,7 +50,7 @@ public final class MailgunEvents implements EventParser {
     public List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
             throws NotAuthenticException {
         verify(body);
-        return EventBatch.read(Provider.MAILGUN, body, MailgunEvents::read);
+        return EventBatch.read(body, MailgunEvents::read);
     }
 
     /** A subaccount's event is also signed with its parent account's key. */

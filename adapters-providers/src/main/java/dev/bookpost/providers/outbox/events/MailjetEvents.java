@@ -43,7 +43,7 @@ public final class MailjetEvents implements EventParser {
     public List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
             throws NotAuthenticException {
         WebhookProofs.requirePassword(header.apply("Authorization"), secret);
-        return EventBatch.read(Provider.MAILJET, body, MailjetEvents::read);
+        return EventBatch.read(body, MailjetEvents::read);
     }
 
     private static List<DeliveryEvent> read(JsonNode event) {
@@ -70,7 +70,7 @@ public final class MailjetEvents implements EventParser {
         boolean mayBeMissing = event.path("hard_bounce").asBoolean()
                 && MISSING_ADDRESS.contains(error)
                 && ABOUT_ADDRESS.contains(textOf(event.path("error_related_to")));
-        Type type = mayBeMissing ? ReportedEmail.permanentBounce(diagnosis) : Type.SOFT_BOUNCE;
+        Type type = mayBeMissing ? ReportedEmail.permanentBounce(reply.isEmpty() ? error : reply) : Type.SOFT_BOUNCE;
         return event.path("blocked").asBoolean()
                 ? email.listed(type, event.path("email"), event.path("time"), diagnosis)
                 : email.events(type, event.path("email"), event.path("time"), diagnosis);

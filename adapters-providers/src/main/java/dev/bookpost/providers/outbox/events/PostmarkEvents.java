@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.providers.EventParser.NotAuthenticException;
 import dev.bookpost.domain.outbox.providers.Provider;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class PostmarkEvents implements EventParser {
+
+    private static final Pattern LISTED = Pattern.compile("(?i)inactive recipient|recipient.*\\binactive");
+    private static final Pattern OWN_QUOTA = Pattern.compile("(?i)out of credits");
 
     private final String secret;
     private final String stream;
@@ -41,7 +45,7 @@ public final class PostmarkEvents implements EventParser {
     public List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
             throws NotAuthenticException {
         WebhookProofs.requirePassword(header.apply("Authorization"), secret);
-        JsonNode event = ReportedEmail.read(Provider.POSTMARK, body);
+        JsonNode event = EventBatch.readOne(body);
         JsonNode none = MissingNode.getInstance();
         ReportedEmail email = ReportedEmail.of(event.path("MessageID"), event.path("Metadata"), none, none);
         JsonNode recipient = event.has("Email") ? event.path("Email") : event.path("Recipient");
@@ -50,8 +54,9 @@ public final class PostmarkEvents implements EventParser {
                 .filter(JsonNode::isTextual)
                 .findFirst()
                 .orElse(none);
-        String details = textOf(event.path("Details"));
-        String reason = details.isEmpty() ? textOf(event.path("Description")) : details;
+        String given = textOf(event.path("Details"));
+        String details =
+                textOf(event.path("Type")).equals("BadEmailAddress") ? ReportedEmail.ofInvalidAddress(given) : given;
         // Each stream has its own suppression list. Leaving a newsletter must not stop password resets.
         boolean isOurStream = event.path("MessageStream").asText(stream).equals(stream);
         Type type = switch (event.path("RecordType").asText("")) {
@@ -61,6 +66,8 @@ public final class PostmarkEvents implements EventParser {
             case "SubscriptionChange" -> subscriptionType(event, isOurStream);
             default -> Type.ACCEPTED;
         };
+        // A bounce's description is the same for its whole type, and lists possible causes.
+        String reason = details.isEmpty() && type.isFailure() ? textOf(event.path("Description")) : details;
         return type == Type.ACCEPTED
                 ? email.accepted(recipient, time)
                 : email.events(
@@ -71,12 +78,24 @@ public final class PostmarkEvents implements EventParser {
                         textOf(event.path("Type")));
     }
 
-    /** Postmark reports a complaint twice: as itself, and as the subscription change that it causes. */
+    /** Postmark reports a complaint or a hard bounce twice: as itself, and as the subscription change that it causes. */
     private static Type subscriptionType(JsonNode event, boolean isOurStream) {
         if (!isOurStream || !event.path("SuppressSending").asBoolean()) {
             return Type.ACCEPTED;
         }
-        return event.path("SuppressionReason").asText("").equals("SpamComplaint") ? Type.COMPLAINT : Type.HARD_BOUNCE;
+        return switch (event.path("SuppressionReason").asText("")) {
+            case "SpamComplaint" -> Type.COMPLAINT;
+            // Only the bounce's own event has its words, and they may show that the address exists.
+            case "HardBounce" -> Type.ACCEPTED;
+            default -> Type.HARD_BOUNCE;
+        };
+    }
+
+    private static Type whyNotSent(String reason) {
+        if (ReportedEmail.says(reason, LISTED)) {
+            return Type.SUPPRESSED;
+        }
+        return ReportedEmail.says(reason, OWN_QUOTA) ? Type.OVER_QUOTA : Type.FAILED;
     }
 
     private static Type bounceType(JsonNode event, String details) {
@@ -85,7 +104,7 @@ public final class PostmarkEvents implements EventParser {
             case "SpamComplaint" -> Type.COMPLAINT;
             case "ManuallyDeactivated" -> Type.SUPPRESSED;
             case "SMTPApiError", "TemplateRenderingFailed" ->
-                ReportedEmail.failure(textOf(event.path("Details"), event.path("Description")));
+                whyNotSent(textOf(event.path("Details"), event.path("Description")));
             // Delay notices and automatic replies.
             case "Transient",
                     "AutoResponder",

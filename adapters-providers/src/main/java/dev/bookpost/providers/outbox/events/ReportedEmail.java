@@ -47,13 +47,11 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
     /** SES reports these as bounces, although it made no attempt. Neither puts the address on its suppression list. */
     private static final Set<String> NOT_SENT_SUBTYPES = Set.of("EmailValidationSuppressed", "UnsubscribedRecipient");
 
-    private static final Pattern LISTED =
-            Pattern.compile("(?i)^suppressed$|suppression.?list|inactive recipient|recipient.*\\binactive");
+    private static final Pattern LISTED_SUBTYPE = Pattern.compile("(?i)^suppressed$|suppression.?list");
+
     /** The categories of bounce after which a provider sends nothing more to the address, whatever the cause was. */
     private static final Pattern PERMANENT =
             Pattern.compile("(?i)Permanent( General| NoEmail)?|HardBounce|BadEmailAddress");
-
-    private static final Pattern QUOTA = Pattern.compile("(?i)quota|out of credits");
 
     /** Reads an authentic event. Asking for an unreadable one again would not help, so it is only logged. */
     static JsonNode read(Provider provider, byte[] event) {
@@ -136,25 +134,25 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
         return isListed(textOf(subtype)) ? Type.SUPPRESSED : Type.SOFT_BOUNCE;
     }
 
-    /** Returns whether a subtype or reason says that the address is on the provider's suppression list. */
-    static boolean isListed(String words) {
-        return LISTED.matcher(words).find();
+    /** Returns whether a subtype of SES says that the address is on the provider's suppression list. */
+    static boolean isListed(String subtype) {
+        return LISTED_SUBTYPE.matcher(subtype).find();
     }
 
-    /** Judges the provider's reason for not sending an email. */
-    static Type failure(String reason) {
-        String words = new Reply(0, reason).withoutAddresses();
-        if (isListed(words)) {
-            return Type.SUPPRESSED;
-        }
-        return QUOTA.matcher(words).find() ? Type.OVER_QUOTA : Type.FAILED;
+    /** Returns whether a provider's reason has this wording. Anybody can sign up as quota@example.com, so addresses do not count. */
+    static boolean says(String reason, Pattern wording) {
+        return wording.matcher(new Reply(0, reason).withoutAddresses()).find();
     }
 
-    /** Providers also call a spam block or a full mailbox permanent. Those addresses exist, and must not be suppressed. */
+    /** Judges a bounce that the provider blames on the recipient's address. Without an explanation, it is soft. */
     static Type permanentBounce(String diagnosis) {
-        return BounceDiagnosis.namesAnotherCause(new Reply(0, diagnosis).withoutAddresses())
-                ? Type.SOFT_BOUNCE
-                : Type.HARD_BOUNCE;
+        String words = new Reply(0, diagnosis).withoutAddresses();
+        return BounceDiagnosis.typeOf(words, List.of(words)) == BounceType.HARD ? Type.HARD_BOUNCE : Type.SOFT_BOUNCE;
+    }
+
+    /** Returns the explanation of a bounce whose category says that the address itself is invalid. */
+    static String ofInvalidAddress(String reason) {
+        return reason.isEmpty() ? "Invalid address" : "Invalid address: " + reason;
     }
 
     /** Returns one event for each valid address. The reason may be empty. */
@@ -169,7 +167,7 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
                 event(type, time, reason, category, PERMANENT.matcher(category).matches()));
     }
 
-    /** Returns a bounce after which the provider sends nothing more to the address. It is hard unless it names another cause. */
+    /** Returns a bounce after which the provider sends nothing more to the address. Its words decide whether it is hard. */
     List<DeliveryEvent> permanentlyBounced(JsonNode recipients, JsonNode time, String reason) {
         return listed(permanentBounce(reason), recipients, time, reason);
     }

@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** Verifies and reads Resend's webhooks, which are signed as Standard Webhooks specifies. */
 @NullMarked
 public final class ResendEvents implements EventParser {
+
+    /** Such as {@code reached_daily_quota}. */
+    private static final Pattern OWN_QUOTA = Pattern.compile("(daily|monthly)_quota");
 
     private final byte[] key;
     private final Clock clock;
@@ -42,7 +46,7 @@ public final class ResendEvents implements EventParser {
     public List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
             throws NotAuthenticException {
         verify(header, body);
-        JsonNode event = ReportedEmail.read(Provider.RESEND, body);
+        JsonNode event = EventBatch.readOne(body);
         JsonNode data = event.path("data");
         ReportedEmail email = ReportedEmail.of(
                 data.path("email_id"), data.path("tags"), data.path("headers"), data.path("message_id"));
@@ -54,7 +58,8 @@ public final class ResendEvents implements EventParser {
             case "email.bounced" -> bounces(email, data.path("bounce"), to, time);
             case "email.failed" -> {
                 String reason = data.at("/failed/reason").asText("Resend could not send it.");
-                yield email.events(ReportedEmail.failure(reason), to, time, reason);
+                yield email.events(
+                        ReportedEmail.says(reason, OWN_QUOTA) ? Type.OVER_QUOTA : Type.FAILED, to, time, reason);
             }
             case "email.suppressed" ->
                 email.events(

@@ -52,7 +52,7 @@ public final class SendGridEvents implements EventParser {
     public List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
             throws NotAuthenticException {
         verify(header, body);
-        return EventBatch.read(Provider.SENDGRID, body, SendGridEvents::read);
+        return EventBatch.read(body, SendGridEvents::read);
     }
 
     private void verify(Function<String, @Nullable String> header, byte[] body) throws NotAuthenticException {
@@ -105,6 +105,9 @@ public final class SendGridEvents implements EventParser {
     /** Someone who has left one unsubscribe group, such as a newsletter, must still get password resets. */
     private static Type whyDropped(JsonNode event, String reason) {
         boolean hasLeftGroup = reason.equals("Unsubscribed Address") && event.hasNonNull("asm_group_id");
-        return LISTED.contains(reason) && !hasLeftGroup ? Type.SUPPRESSED : ReportedEmail.failure(reason);
+        if (LISTED.contains(reason) && !hasLeftGroup) {
+            return Type.SUPPRESSED;
+        }
+        return reason.equalsIgnoreCase("Recipient List over Package Quota") ? Type.OVER_QUOTA : Type.FAILED;
     }
 }

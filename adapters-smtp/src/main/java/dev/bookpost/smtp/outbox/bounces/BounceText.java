@@ -1,7 +1,5 @@
 package dev.bookpost.smtp.outbox.bounces;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.bounces.BounceDiagnosis;
 import java.util.List;
@@ -22,17 +20,6 @@ public final class BounceText {
 
     private static final Pattern ADDRESS =
             Pattern.compile("(?<![\\w.+=-])\\w[\\w.+='&%-]{0,63}@[A-Za-z0-9-]{1,63}(?:\\.[A-Za-z0-9-]{1,63}){1,8}");
-    private static final Pattern MISSING_STATUS = Pattern.compile("5\\.1\\.(1|2|6|10)");
-
-    private static final Pattern MISSING_WORDS =
-            Pattern.compile("(?i)(unknown|invalid|no such) (local )?(user|recipient|mailbox|address|domain|host)"
-                    + "|(user|recipient|mailbox|address|account|domain|host)( name)? (is |was )?"
-                    + "(unknown|not found|does not exist|doesn't exist|could not be found|couldn't be found)"
-                    + "|no mailbox here|doesn't have an? \\S+ account");
-
-    /** Gateways that check recipients against a directory reject unknown ones without giving a reason. */
-    private static final Pattern NOT_IN_DIRECTORY =
-            Pattern.compile("(?i)5\\.1\\.0 address rejected|5\\.4\\.1[ :]*recipient address rejected: access denied");
 
     /** The server had already accepted the recipient, so it rejected the message. */
     private static final Pattern AFTER_DATA =
@@ -48,18 +35,11 @@ public final class BounceText {
                 .toList();
     }
 
-    /** A failure is hard only if it says that the address does not exist, and nothing that contradicts this. */
+    /** Takes the text about one recipient, and the explanation of the whole report. */
     public static BounceType typeOfFailure(String recipient, String text, String explanation) {
-        String words = withoutAddresses(text);
-        String status = requireNonNullElse(BounceDiagnosis.status(words), "");
-        if (BounceDiagnosis.namesAnotherCause(words)) {
-            return BounceType.SOFT;
-        }
-        boolean isMissing = MISSING_STATUS.matcher(status).matches()
-                || NOT_IN_DIRECTORY.matcher(words).find()
-                || (replyCallsUnknown(recipient, text)
-                        && !AFTER_DATA.matcher(explanation).find());
-        return isMissing ? BounceType.HARD : BounceType.SOFT;
+        return BounceDiagnosis.typeOf(
+                withoutAddresses(text),
+                AFTER_DATA.matcher(explanation).find() ? List.of() : repliesNaming(recipient, text));
     }
 
     /** Returns the status in the text, or for a soft bounce without a specific one, the status that the explanation implies. */
@@ -68,13 +48,13 @@ public final class BounceText {
         return type == BounceType.SOFT ? BounceDiagnosis.refine(status, withoutAddresses(explanation)) : status;
     }
 
-    /** Spam filters also say "user unknown", so words count only in an SMTP reply that names the recipient. */
-    private static boolean replyCallsUnknown(String recipient, String text) {
+    /** Returns the SMTP replies in the text that name the recipient, without addresses. */
+    private static List<String> repliesNaming(String recipient, String text) {
         Pattern reply = Pattern.compile("(?i)\\b5[0-5]\\d\\b[^@]{0,100}" + Pattern.quote(recipient) + "[^@]{0,120}");
         return reply.matcher(text.replaceAll("\\s+", " "))
                 .results()
-                .anyMatch(match ->
-                        MISSING_WORDS.matcher(withoutAddresses(match.group())).find());
+                .map(match -> withoutAddresses(match.group()))
+                .toList();
     }
 
     private static String withoutAddresses(String text) {

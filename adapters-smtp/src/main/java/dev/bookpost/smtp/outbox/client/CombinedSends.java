@@ -143,6 +143,7 @@ final class CombinedSends {
                 mail.progress(),
                 mail.log(),
                 code.secret(),
-                mail.publication());
+                mail.publication(),
+                mail.referenceText());
     }
 }

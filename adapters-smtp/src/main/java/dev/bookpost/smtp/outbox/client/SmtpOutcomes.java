@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.replies.AccountProblem;
 import dev.bookpost.domain.outbox.replies.MailFrom;
 import dev.bookpost.domain.outbox.replies.RelayDenial;
 import dev.bookpost.domain.outbox.replies.ReplyStatus;
@@ -55,8 +56,12 @@ final class SmtpOutcomes {
                     reply, relay.user() == null && recipient.domain().equals(sender.domain()));
         }
         boolean isRefusal = reply.code() >= 400;
-        RejectionCause cause = isRefusal ? SmtpReplies.classify(reply, sender, recipient) : RejectionCause.OTHER;
         Reply explained = new Reply(isRefusal ? reply.code() : 0, explain(ending, relay, sender));
+        RejectionCause cause = isRefusal
+                ? AccountProblem.in(explained.text())
+                        .map(AccountProblem::cause)
+                        .orElseGet(() -> SmtpReplies.classify(reply, sender, recipient))
+                : RejectionCause.OTHER;
         if (stage.compareTo(Stage.RCPT) < 0) {
             return beforeRecipient(ending, cause, explained);
         }

@@ -10,7 +10,6 @@ import dev.bookpost.domain.outbox.replies.ReplyStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -122,15 +121,12 @@ final class SmtpReplies {
             boolean namesOnlyRecipient = lowerCase.contains(recipient.value()) && !lowerCase.contains(sender.value());
             return namesOnlyRecipient ? RejectionCause.OTHER : RejectionCause.SENDER;
         }
-        Optional<AccountProblem> problem = AccountProblem.in(text);
-        if (problem.isPresent()) {
-            return problem.get().cause();
-        }
         return RULES.stream()
                 .filter(rule -> rule.pattern().matcher(text).find())
                 .map(Rule::cause)
                 .filter(cause ->
                         cause == RejectionCause.GREYLISTING || !text.contains(AccountProblem.QUOTES_ANOTHER_SERVER))
+                .filter(cause -> cause != RejectionCause.QUOTA || !BounceDiagnosis.saysMailboxIsFull(text))
                 .findFirst()
                 .orElse(RejectionCause.OTHER);
     }

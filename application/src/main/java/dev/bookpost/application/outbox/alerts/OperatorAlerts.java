@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.store.OutboxStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -129,22 +130,29 @@ public final class OperatorAlerts {
         reportDueAt = Instant.MAX; // if the channel throws, the usual checks follow
         checkThisProcess();
         alertLog.refresh();
-        stops.check(checkOrigins(activity), now, stableAfter);
+        checkStops(activity, now, stableAfter);
         failover.check(store.providers(), activity.sent() > 0, now)
                 .forEach(alert -> alertLog.announce(alert.kind(), alert.active(), alert::message));
+        WebhookEvidence.announce(alertLog, now);
         checkProblems(activity, now, isExiting);
         calmUntil = endOfCalm(activity, now);
         return activity.stats().due() > 0 && !activity.stats().paused();
     }
 
-    /** Reports emails that wait for another origin, and returns the activity without their delay, which is no stop of this sender. */
-    private OutboxActivity checkOrigins(OutboxActivity activity) {
-        if (activity.stats().paused() || activity.oldestWaitingSeconds() < StopAlerts.SENT_RECENTLY.toSeconds()) {
-            return activity;
+    /** Emails that wait for another origin have an alert of their own, and their delay is no stop of this sender. */
+    private void checkStops(OutboxActivity activity, Instant now, Duration stableAfter) {
+        Duration late = StopAlerts.SENT_RECENTLY;
+        if (activity.stats().paused() || activity.oldestWaitingSeconds() < late.toSeconds()) {
+            stops.check(activity, List.of(), now, stableAfter);
+            return;
         }
         QueueByOrigin queue = store.queueByOrigin();
         OriginAlert.check(queue, alertLog);
-        return queue.explainsWaitOf(StopAlerts.SENT_RECENTLY) ? activity.withoutDelay() : activity;
+        stops.check(
+                queue.explainsWaitOf(late) ? activity.withoutDelay() : activity,
+                queue.unclaimedFor(Duration.ofSeconds(1)),
+                now,
+                stableAfter);
     }
 
     /** Returns null if the database is unavailable. Processes cannot agree on anything then, so each of them reports it. */

@@ -14,19 +14,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tells the operator once about each restore. The process that records one may have no alert channel, or may not be sending, so any
- * process with a channel does this when it learns of it. A sender without a channel only logs the alert.
+ * process with a channel does this when it learns of it. A sender without a channel only logs the alert. It stores that under another name, so
+ * that a restart does not log it again, and a process with a channel still posts it.
  */
 @NullMarked
 public final class RestoreAlert {
-
-    private static final String KIND = "restored";
-    private static final String ANNOUNCED = "restored:announced";
 
     /** A channel that is added later has no use for an old restore, unless its emails are still waiting. */
     private static final Duration IS_NEWS_FOR = Duration.ofDays(1);
 
     private final OperatorTransactions transactions;
     private final Supplier<Optional<Instant>> restoredAt;
+    private final String kind;
+    private final String announced;
     private final AlertLog alertLog;
     private final InstantSource clock;
     private volatile Optional<Instant> handled = Optional.empty();
@@ -41,6 +41,8 @@ public final class RestoreAlert {
         this.transactions = transactions;
         this.restoredAt = restoredAt;
         this.clock = clock;
+        kind = poster.hasChannel() ? "restored" : "restore-logged";
+        announced = kind + ":announced";
         alertLog = new AlertLog(alerts, poster, clock, LoggerFactory.getLogger(RestoreAlert.class));
     }
 
@@ -71,7 +73,7 @@ public final class RestoreAlert {
     }
 
     private boolean isNews(Restore restore) {
-        return alertLog.value(ANNOUNCED) != AlertLog.asValue(restore.restoredAt())
+        return alertLog.value(announced) != AlertLog.asValue(restore.restoredAt())
                 && (restore.setAside() + restore.stillQueued() > 0
                         || restore.restoredAt().plus(IS_NEWS_FOR).isAfter(clock.instant()));
     }
@@ -80,9 +82,9 @@ public final class RestoreAlert {
         String message = "The database was restored from a backup. "
                 + DetectedRestore.advice(
                         ReportText.number(restore.setAside()), ReportText.number(restore.stillQueued()));
-        boolean isPosted = alertLog.reserve(KIND) && alertLog.post(message);
+        boolean isPosted = alertLog.reserve(kind) && alertLog.post(message);
         if (isPosted) {
-            alertLog.set(ANNOUNCED, restore.restoredAt());
+            alertLog.set(announced, restore.restoredAt());
         }
         return isPosted;
     }

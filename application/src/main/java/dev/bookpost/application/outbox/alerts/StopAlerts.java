@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.domain.outbox.Relay;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Stats;
+import dev.bookpost.domain.outbox.WaitingOrigin;
 import dev.bookpost.domain.outbox.health.Impact;
 import dev.bookpost.domain.outbox.health.Losses;
 import dev.bookpost.domain.outbox.health.OutboxActivity;
@@ -13,6 +14,7 @@ import dev.bookpost.domain.outbox.replies.NoServer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -93,7 +95,8 @@ final class StopAlerts {
         return isHidingStop ? Optional.of(alertLog.time(RECOVERED_AT)) : Optional.empty();
     }
 
-    void check(OutboxActivity activity, Instant now, Duration stableAfter) {
+    /** Takes the origins whose due emails nobody claims. */
+    void check(OutboxActivity activity, List<WaitingOrigin> unclaimed, Instant now, Duration stableAfter) {
         isConfirmingChange = false;
         if (activity.stats().paused()) { // an operator did this, and it hides whether sending would work
             checkPause(activity, now);
@@ -115,7 +118,7 @@ final class StopAlerts {
         } else if (cause != null) {
             mayConcernOneParty = MAY_CONCERN_ONE_PARTY.contains(state);
             announceStop(explain(cause, activity.stats().relay()) + queued(activity));
-        } else if (hasSent(activity) && alertLog.announce(STOPPED, false, () -> recovery(activity))) {
+        } else if (hasSent(activity) && alertLog.announce(STOPPED, false, () -> recovery(activity, unclaimed))) {
             // Only after a send, because an idle sender has not shown that it works.
             noteRecovery(now);
         }
@@ -200,11 +203,15 @@ final class StopAlerts {
         }
     }
 
-    private String recovery(OutboxActivity activity) {
+    private String recovery(OutboxActivity activity, List<WaitingOrigin> unclaimed) {
         Instant since = alertLog.time(STOPPED_AT);
         Optional<Losses> losses =
                 since.equals(Instant.EPOCH) ? Optional.empty() : Optional.of(lossesAfter.apply(since));
-        return "Email sending has recovered."
+        String news = unclaimed.isEmpty()
+                ? "Email sending has recovered."
+                : "Only some emails are being sent. The others wait for a sender that is not running: "
+                        + unclaimed.getFirst().description() + ".";
+        return news
                 + losses.map(lost -> " " + new ReportText().lost(lost).sentence(since))
                         .orElse("")
                 + (activity.waiting() > 0 ? queued(activity) : "");

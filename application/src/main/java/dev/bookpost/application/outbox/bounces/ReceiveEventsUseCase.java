@@ -4,14 +4,19 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.providers.DeliveryEvent;
 import dev.bookpost.domain.outbox.providers.EventParser;
+import dev.bookpost.domain.outbox.runtime.LogThrottle;
+import dev.bookpost.domain.outbox.store.Portions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +35,29 @@ public final class ReceiveEventsUseCase {
 
     private static final Duration MOST_TIME_FOR_FAILURES = Duration.ofSeconds(2);
 
+    /** The events that are stored together. */
+    private static final int PORTION = 500;
+
+    /** A provider may post hundreds of requests at once, and the application needs its other connections. */
+    private static final int CONNECTIONS = 2;
+
+    private static final Duration LONGEST_WAIT_FOR_TURN = Duration.ofSeconds(8);
+
+    /** What the requests lead to. */
+    public interface Recorder {
+        /** Stores events of the named provider, and returns those that match no email. */
+        List<DeliveryEvent> record(String provider, List<DeliveryEvent> events);
+
+        /** Notes a request that did not prove that it is from this provider. */
+        void onRefusal(String provider);
+    }
+
     /** What to answer. */
     public enum Result {
         /** Also for repeated events, and for those about emails that we do not know. */
         STORED(200),
+        /** The events before the error are stored. */
+        UNREADABLE(400),
         NOT_AUTHENTIC(401),
         NOT_CONFIGURED(404),
         TOO_LARGE(413),
@@ -53,28 +77,24 @@ public final class ReceiveEventsUseCase {
     }
 
     private final List<EventParser> parsers;
-    private final BiPredicate<String, DeliveryEvent> record;
+    private final Recorder recorder;
+    private final Semaphore turns = new Semaphore(CONNECTIONS, true);
     private final Runnable onUnmatched;
     private final InstantSource clock;
     private final BodyBudget budget = new BodyBudget(4L * WebhookBody.MAX_BYTES, Integer.MAX_VALUE);
     private final LogThrottle refusals;
+    private final LogThrottle failures;
     private final LogThrottle unmatchedEvents;
 
-    /**
-     * Takes one parser for each configured account.
-     *
-     * @param record stores an event of the named provider, and returns whether it matched an email
-     */
+    /** Takes one parser for each configured account. */
     public ReceiveEventsUseCase(
-            List<EventParser> parsers,
-            BiPredicate<String, DeliveryEvent> record,
-            Runnable onUnmatched,
-            InstantSource clock) {
+            List<EventParser> parsers, Recorder recorder, Runnable onUnmatched, InstantSource clock) {
         this.parsers = List.copyOf(parsers);
-        this.record = record;
+        this.recorder = recorder;
         this.onUnmatched = onUnmatched;
         this.clock = clock;
         refusals = new LogThrottle(Duration.ofMinutes(1), clock);
+        failures = new LogThrottle(Duration.ofMinutes(1), clock);
         unmatchedEvents = new LogThrottle(Duration.ofHours(1), clock);
     }
 
@@ -92,7 +112,12 @@ public final class ReceiveEventsUseCase {
         } catch (IOException e) {
             warn("Could not read or verify a {} event: {}", provider, String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
-            log.warn("Could not store a {} event. The provider was asked to send it again", provider, e);
+            if (failures.allows()) {
+                log.warn(
+                        "Could not store {} events. The provider was asked to send them again. This is logged at most once a minute",
+                        provider,
+                        e);
+            }
         }
         return accounts.getFirst().retriesOnlyAfter429() ? Result.TOO_MANY_REQUESTS : Result.UNAVAILABLE;
     }
@@ -103,30 +128,65 @@ public final class ReceiveEventsUseCase {
         String refusal = "";
         for (EventParser account : accounts) {
             try {
-                recordAll(account.provider(), account.parse(header, body));
+                recordInTurn(account.provider(), account.parse(header, body));
                 return Result.STORED;
+            } catch (EventParser.UnreadableException e) {
+                recordInTurn(account.provider(), e.readable());
+                warn(
+                        "A request to the {} webhook is not valid JSON. Events stored before the error: {}",
+                        account.provider(),
+                        String.valueOf(e.readable().size()));
+                return Result.UNREADABLE;
             } catch (EventParser.NotAuthenticException e) {
                 refusal = String.valueOf(e.getMessage());
             }
         }
         warn("Refused a request to the {} webhook: {}", accounts.getFirst().provider(), refusal);
+        recorder.onRefusal(accounts.getFirst().provider());
         return Result.NOT_AUTHENTIC;
     }
 
+    private void recordInTurn(String provider, List<DeliveryEvent> events) {
+        try {
+            if (!turns.tryAcquire(LONGEST_WAIT_FOR_TURN.toSeconds(), TimeUnit.SECONDS)) {
+                throw new IllegalStateException("Earlier requests to the webhook are still waiting for the database");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+        try {
+            recordAll(provider, events);
+        } finally {
+            turns.release();
+        }
+    }
+
     /**
-     * An event can fail by itself, for example in the application's {@code onComplaint}, and would then do so in every retry. So the rest of
-     * the batch is stored before that is thrown. In an outage every event fails, which the time limit cuts short.
+     * An event can fail by itself, for example if the database rejects its row, and would then do so in every retry. So a portion that fails
+     * is split, and the rest of the batch is stored before the failure is thrown. In an outage every event fails, which the time limit cuts
+     * short.
      */
     private void recordAll(String provider, List<DeliveryEvent> events) {
+        Deque<List<DeliveryEvent>> portions = new ArrayDeque<>(Portions.ofSize(events, PORTION));
         RuntimeException failure = null;
         Duration spentFailing = Duration.ZERO;
-        for (int i = 0; i < events.size() && spentFailing.compareTo(MOST_TIME_FOR_FAILURES) < 0; i++) {
+        while (!portions.isEmpty()) {
+            List<DeliveryEvent> portion = portions.removeFirst();
             Instant start = clock.instant();
             try {
-                record(provider, events.get(i));
+                recorder.record(provider, portion).forEach(event -> ignore(provider, event));
             } catch (RuntimeException e) {
-                failure = e;
                 spentFailing = spentFailing.plus(Duration.between(start, clock.instant()));
+                if (spentFailing.compareTo(MOST_TIME_FOR_FAILURES) >= 0) {
+                    throw e;
+                }
+                if (portion.size() == 1) {
+                    failure = e;
+                } else {
+                    portions.addFirst(portion.subList(portion.size() / 2, portion.size()));
+                    portions.addFirst(portion.subList(0, portion.size() / 2));
+                }
             }
         }
         if (failure != null) {
@@ -135,10 +195,7 @@ public final class ReceiveEventsUseCase {
     }
 
     /** Another application on the same account causes these all the time, so the warning is rare. */
-    private void record(String provider, DeliveryEvent event) {
-        if (record.test(provider, event)) {
-            return;
-        }
+    private void ignore(String provider, DeliveryEvent event) {
         onUnmatched.run();
         if (unmatchedEvents.allows()) {
             log.warn(

@@ -2,18 +2,27 @@ package dev.bookpost.application.outbox.bounces;
 
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.outbox.bounces.BounceDiagnosis;
 import dev.bookpost.domain.outbox.bounces.BounceReport;
 import dev.bookpost.domain.outbox.bounces.BounceRepository;
+import dev.bookpost.domain.outbox.bounces.KnownEmail;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Records a bounce or complaint, if it proves that it is about an email that we sent to that recipient. */
@@ -31,20 +40,16 @@ public final class RecordBounceUseCase {
     }
 
     private final BounceRepository bounces;
-    private final Consumer<EmailAddress> onComplaint;
-    private final BiConsumer<UUID, BounceType> onRecorded;
+    private final UnaryOperator<List<NewBounce>> writer;
 
-    /** Takes what to do about a complaint. After a crash, it can be called again for the same one. */
-    public RecordBounceUseCase(BounceRepository bounces, Consumer<EmailAddress> onComplaint) {
-        this(bounces, onComplaint, (id, type) -> {});
+    public RecordBounceUseCase(BounceRepository bounces) {
+        this(bounces, bounces::add);
     }
 
-    /** Also takes what to do once a report about an email has been recorded. */
-    public RecordBounceUseCase(
-            BounceRepository bounces, Consumer<EmailAddress> onComplaint, BiConsumer<UUID, BounceType> onRecorded) {
+    /** @param writer does {@link BounceRepository#add}, and whatever must go with it, such as storing events */
+    public RecordBounceUseCase(BounceRepository bounces, UnaryOperator<List<NewBounce>> writer) {
         this.bounces = bounces;
-        this.onComplaint = onComplaint;
-        this.onRecorded = onRecorded;
+        this.writer = writer;
     }
 
     /** Returns whether the report was recorded, or why not. Unmatched, forged and repeated reports change nothing. */
@@ -52,86 +57,114 @@ public final class RecordBounceUseCase {
         if (report.type() == BounceType.NONE) {
             return Result.NOT_A_BOUNCE;
         }
-        Optional<EmailAddress> recipient =
-                Optional.ofNullable(report.recipient()).flatMap(EmailAddress::parseAnyHost);
-        if (report.type() == BounceType.COMPLAINT && !report.codes().isEmpty() && isHidden(recipient)) {
-            recipient = report.codes().stream()
-                    .flatMap(code -> bounces.recipientOf(code).stream())
-                    .findFirst();
-            return recipient.map(address -> process(report, address)).orElse(Result.UNMATCHED);
+        if (recipientOf(report).isEmpty()
+                && (report.type() != BounceType.COMPLAINT || report.codes().isEmpty())) {
+            return Result.NO_RECIPIENT;
         }
-        return recipient.map(address -> process(report, address)).orElse(Result.NO_RECIPIENT);
+        if (report.codes().isEmpty()) {
+            return Result.NO_TRACKING_CODE;
+        }
+        List<Match> matches = List.copyOf(match(List.of(report)).values());
+        if (matches.isEmpty()) {
+            return Result.UNMATCHED;
+        }
+        return record(matches) ? Result.RECORDED : Result.ALREADY_RECORDED;
     }
 
     /** Records what the application itself has learned about an email, and so needs no proof. Returns whether that was new. */
     public boolean recordTrusted(TrackedMail email, BounceType type, String explanation) {
-        Optional<EmailAddress> recipient = EmailAddress.parseAnyHost(email.recipient()); // none once it is erased
-        if (type == BounceType.NONE || recipient.isEmpty() || bounces.has(email.id(), type)) {
+        boolean mayHaveLeft =
+                email.state() == MailState.SENT || email.state() == MailState.SENDING || email.uncertain();
+        KnownEmail known = bounces.find(List.of(email.id())).get(email.id());
+        if (type == BounceType.NONE
+                || !mayHaveLeft
+                || known == null
+                || known.recorded().contains(type)) {
             return false;
         }
         boolean isComplaint = type == BounceType.COMPLAINT;
-        if (isComplaint) {
-            onComplaint.accept(recipient.get()); // first, because a recorded report is never handled again
-        }
         String words = new Reply(0, explanation).withoutAddresses();
         String stated = isComplaint ? null : BounceDiagnosis.status(words);
         String status = type == BounceType.SOFT ? BounceDiagnosis.refine(stated, words) : stated;
-        BounceReport report = new BounceReport(
-                email.recipient(),
-                type,
-                status,
-                List.of(),
-                BounceDetails.of(isComplaint ? "" : explanation, false, false));
-        return add(email.id(), type, report) == Result.RECORDED;
+        BounceDetails details = BounceDetails.of(isComplaint ? "" : explanation, false, false);
+        return record(List.of(new Match(known, new NewBounce(email.id(), type, status, details, true))));
     }
 
-    /** Mailbox providers often remove or mask the address of the person who complained. */
-    private static boolean isHidden(Optional<EmailAddress> recipient) {
-        return recipient.isEmpty() || recipient.get().value().startsWith("redacted@");
-    }
+    /** A report, and the email that it is about. */
+    record Match(KnownEmail email, NewBounce bounce) {}
 
-    private Result process(BounceReport report, EmailAddress recipient) {
-        if (report.codes().isEmpty()) {
-            return Result.NO_TRACKING_CODE;
+    /** Returns the matches of those reports that have one. */
+    Map<BounceReport, Match> match(List<BounceReport> reports) {
+        KnownEmails emails = KnownEmails.read(bounces, reports.stream().flatMap(report -> report.codes().stream()));
+        Map<BounceReport, Match> matches = new LinkedHashMap<>();
+        List<BounceReport> others = new ArrayList<>();
+        for (BounceReport report : reports) {
+            emailOf(report, emails.of(report.codes()))
+                    .ifPresentOrElse(
+                            email -> matches.put(report, toMatch(email, report, true)), () -> others.add(report));
         }
-        Optional<TrackingCode> match = report.codes().stream()
-                .filter(code -> bounces.awaits(code, recipient, report.type()))
-                .findFirst();
-        if (match.isEmpty()) {
-            return report.codes().stream()
-                    .filter(code -> bounces.matches(code, recipient))
-                    .findFirst()
-                    .map(code -> processRepeated(code.emailId(), report))
-                    .orElseGet(() -> processCombined(report, recipient));
-        }
-        if (report.type() == BounceType.COMPLAINT) {
-            onComplaint.accept(recipient); // first, because a recorded report is never handled again
-        }
-        return add(match.get().emailId(), report.type(), report);
-    }
-
-    /** The email has a report of this type. The store keeps the new one in its place if it is about a later attempt. */
-    private Result processRepeated(UUID id, BounceReport report) {
-        BounceType type = report.type();
-        return type == BounceType.COMPLAINT ? Result.ALREADY_RECORDED : add(id, type, report);
+        matches.putAll(matchCombined(others));
+        return matches;
     }
 
     /** Any recipient of a combined message could forge a report about another, so it is recorded without any effect. */
-    private Result processCombined(BounceReport report, EmailAddress recipient) {
-        BounceType type = report.type() == BounceType.HARD ? BounceType.SOFT : report.type();
-        return report.codes().stream()
-                .flatMap(code -> bounces.findCombined(code).stream())
-                .filter(code -> bounces.matches(code, recipient))
-                .findFirst()
-                .map(code -> add(code.emailId(), type, report))
-                .orElse(Result.UNMATCHED);
+    private Map<BounceReport, Match> matchCombined(List<BounceReport> reports) {
+        Map<String, List<TrackingCode>> siblings = bounces.findCombined(reports.stream()
+                .flatMap(report -> report.codes().stream())
+                .map(TrackingCode::text)
+                .collect(Collectors.toSet()));
+        KnownEmails emails =
+                KnownEmails.read(bounces, siblings.values().stream().flatMap(List::stream));
+        Map<BounceReport, Match> matches = new LinkedHashMap<>();
+        for (BounceReport report : reports) {
+            report.codes().stream()
+                    .flatMap(code -> emails.of(siblings.getOrDefault(code.text(), List.of())).stream())
+                    .filter(email -> isNamed(email, report))
+                    .findFirst()
+                    .ifPresent(email -> matches.put(report, toMatch(email, report, false)));
+        }
+        return matches;
     }
 
-    private Result add(UUID id, BounceType type, BounceReport report) {
-        if (!bounces.add(id, type, report.status(), report.details())) {
-            return Result.ALREADY_RECORDED;
+    /** A report can quote several emails. Mailbox providers often remove or mask the address of the person who complained. */
+    private static Optional<KnownEmail> emailOf(BounceReport report, List<KnownEmail> quoted) {
+        boolean isHidden = report.type() == BounceType.COMPLAINT
+                && recipientOf(report)
+                        .filter(address -> !address.value().startsWith("redacted@"))
+                        .isEmpty();
+        return quoted.stream()
+                .filter(email ->
+                        isHidden ? email.recipient().equals(quoted.getFirst().recipient()) : isNamed(email, report))
+                .min(Comparator.comparing(email -> email.recorded().contains(report.type())));
+    }
+
+    private static boolean isNamed(KnownEmail email, BounceReport report) {
+        return recipientOf(report).equals(Optional.of(email.recipient()));
+    }
+
+    private static Optional<EmailAddress> recipientOf(BounceReport report) {
+        return Optional.ofNullable(report.recipient()).flatMap(EmailAddress::parseAnyHost);
+    }
+
+    private static Match toMatch(KnownEmail email, BounceReport report, boolean isVerified) {
+        BounceType type = report.type() == BounceType.HARD && !isVerified ? BounceType.SOFT : report.type();
+        return new Match(email, new NewBounce(email.id(), type, report.status(), report.details(), isVerified));
+    }
+
+    /** Returns whether any was new. A second bounce of an uncertain email may be about a later attempt, so it is written after the first. */
+    boolean record(List<Match> matches) {
+        Set<Map.Entry<UUID, BounceType>> seen = new HashSet<>();
+        List<NewBounce> first = new ArrayList<>();
+        List<Match> later = new ArrayList<>();
+        for (Match match : matches.stream().distinct().toList()) {
+            NewBounce bounce = match.bounce();
+            if (match.email().awaits(bounce.type()) && seen.add(Map.entry(bounce.emailId(), bounce.type()))) {
+                first.add(bounce);
+            } else if (match.email().isUncertain() && bounce.type() != BounceType.COMPLAINT) {
+                later.add(match);
+            }
         }
-        onRecorded.accept(id, type);
-        return Result.RECORDED;
+        boolean isNews = !first.isEmpty() && !writer.apply(first).isEmpty();
+        return (!later.isEmpty() && record(later)) || isNews;
     }
 }

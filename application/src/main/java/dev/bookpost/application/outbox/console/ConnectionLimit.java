@@ -55,15 +55,13 @@ public final class ConnectionLimit {
 
     public Operations applyTo(Operations operations) {
         return new Operations(
-                applyTo(ResendTransactions.of(operations.transactions())),
-                operations.operator(),
-                operations.onDiscard());
+                applyTo(ResendTransactions.of(operations.transactions())), operations.operator(), operations.events());
     }
 
     /** For a use case with transactions of its own. One that is made from limited operations is limited already. */
     public ResendEmailsUseCase applyTo(ResendEmailsUseCase resends) {
         return new ResendEmailsUseCase(
-                applyTo(resends.transactions()), resends.operator(), resends.preview(), resends.onDiscard());
+                applyTo(resends.transactions()), resends.operator(), resends.preview(), resends.events());
     }
 
     private ResendTransactions applyTo(ResendTransactions transactions) {

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What a console knows about the process that shows it. The database stores none of this.
+ * What a console knows about the process that shows it.
  *
+ * @param bounces reads the database
  * @param retention gives nothing if another process applies it, whose period may differ
  */
 public record OwnProcess(

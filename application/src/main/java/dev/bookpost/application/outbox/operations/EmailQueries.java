@@ -51,9 +51,11 @@ public record EmailQueries(OperatorTransactions transactions, Operator operator)
 
     /** Returns the ids of the emails that have this id at their provider. */
     public List<UUID> idsAtProvider(String providerId) {
-        return transactions.manage(repository -> repository.deliveries().findCodes(providerId).stream()
-                .map(TrackingCode::emailId)
-                .toList());
+        return transactions.manage(
+                repository -> repository.deliveries().findCodes(List.of(providerId)).values().stream()
+                        .flatMap(List::stream)
+                        .map(TrackingCode::emailId)
+                        .toList());
     }
 
     /** Counts the matching emails, up to the limit. */

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record HandOvers(Operations operations) {
 
+    private static final int EVENTS_AT_ONCE = 500;
+
     /**
      * A hand-over that is possible now.
      *
@@ -102,13 +104,16 @@ public record HandOvers(Operations operations) {
         return "\n  " + id + "  " + description;
     }
 
-    /** Moves the emails in many short transactions, and returns how many were queued. Dead ones move too, so that they can be requeued. */
+    /** Moves the emails in many short transactions, and returns how many were queued. Dead ones move too, so that they can be requeued, and so do the events that no listener has had. */
     public int apply(Choice choice) {
         Origin from = new Origin(choice.from().id());
         Origin to = choice.to().origin();
         UUID entry = UUID.randomUUID();
         Batches.repeatWhile(
                 () -> operations.change(repository -> repository.origins().moveDead(from, to)) > 0);
+        Batches.repeatWhile(() ->
+                operations.change(repository -> repository.events().move(from, to, EVENTS_AT_ONCE)) == EVENTS_AT_ONCE
+                        && !from.equals(to));
         int total = 0;
         for (int moved = moveSome(from, to, entry); moved > 0; moved = moveSome(from, to, entry)) {
             total += moved;

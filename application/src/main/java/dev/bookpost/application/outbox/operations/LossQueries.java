@@ -38,7 +38,11 @@ public record LossQueries(OperatorTransactions transactions) {
     public record Count(int emails, boolean isExact) {}
 
     /** The dead emails that the overview shows in one row. */
-    public record DeadCause(Reason reason, boolean isSetAside) {}
+    public record DeadCause(Reason reason, boolean isSetAside) {
+        public static DeadCause of(LossRepository.DeadEmail email) {
+            return new DeadCause(email.reason(), email.isSetAside());
+        }
+    }
 
     /**
      * Counts the open losses among the results of a search, at a cost that does not grow with an incident. It examines all results if
@@ -71,8 +75,8 @@ public record LossQueries(OperatorTransactions transactions) {
         });
     }
 
-    /** Returns until when dead emails can be requeued, or nothing if there are too many to tell. */
-    public Map<DeadCause, ResendDeadlines> deadlinesOfDead(DeadRetention retention) {
+    /** Returns until when dead emails can be requeued, or nothing if there are too many to tell. Takes those that cannot be at all. */
+    public Map<DeadCause, ResendDeadlines> deadlinesOfDead(DeadRetention retention, Set<UUID> outdated) {
         return transactions.manage(repository -> {
             Instant now = repository.now();
             List<LossRepository.DeadEmail> dead = repository.losses().latestDead(Overview.MOST_COUNTED);
@@ -80,8 +84,10 @@ public record LossQueries(OperatorTransactions transactions) {
                     ? Map.of()
                     : dead.stream()
                             .collect(Collectors.toMap(
-                                    email -> new DeadCause(email.reason(), email.isSetAside()),
-                                    email -> ResendDeadlines.of(retention.deadlineOf(email), now),
+                                    DeadCause::of,
+                                    email -> outdated.contains(email.id())
+                                            ? ResendDeadlines.NONE
+                                            : ResendDeadlines.of(retention.deadlineOf(email), now),
                                     ResendDeadlines::plus));
         });
     }

@@ -10,6 +10,8 @@ import dev.bookpost.domain.outbox.health.UndeliveredEmail;
 import dev.bookpost.domain.outbox.health.UndeliveredList;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,8 +33,8 @@ public record LossSummary(
     /** More than the console counts, so that a bounced newsletter does not hide the older receipts, whose time runs out first. */
     private static final int MOST_READ = 50_000;
 
-    /** Reads the open undelivered emails once, and derives every figure about them from that. */
-    public static LossSummary read(Operations operations) {
+    /** Reads the open undelivered emails once, and derives every figure about them from that. Takes those that cannot be resent. */
+    public static LossSummary read(Operations operations, Set<UUID> outdated) {
         UndeliveredList undelivered = operations
                 .transactions()
                 .manage(repository -> repository.losses().openAfter(Instant.EPOCH, MOST_READ));
@@ -44,14 +46,15 @@ public record LossSummary(
                     dayStart,
                     Losses.since(problems, dayStart, undelivered::after),
                     OpenLosses.read(problems, undelivered, dayStart),
-                    deadlinesByCause(problems, undelivered),
+                    deadlinesByCause(problems, undelivered, outdated),
                     repository.losses().hasBounces());
         });
     }
 
     private static Map<LossCause, ResendDeadlines> deadlinesByCause(
-            ProblemRepository problems, UndeliveredList undelivered) {
+            ProblemRepository problems, UndeliveredList undelivered, Set<UUID> outdated) {
         return undelivered.emails().stream()
+                .filter(email -> !outdated.contains(email.id()))
                 .collect(Collectors.groupingBy(
                         UndeliveredEmail::cause,
                         Collectors.collectingAndThen(

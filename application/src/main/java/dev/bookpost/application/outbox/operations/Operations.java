@@ -1,12 +1,11 @@
 package dev.bookpost.application.outbox.operations;
 
+import dev.bookpost.application.outbox.events.FailureEvents;
 import dev.bookpost.domain.outbox.capture.MailPreview;
 import dev.bookpost.domain.outbox.search.EmailQuery;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OperatorTransactions;
 import java.time.Instant;
-import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * What one operator can see of the outbox and do with it. The console, the HTTP API, commands and the library all use it.
  * Each activity has a class of its own, which this one hands out.
  *
- * @param onDiscard is given each email that an action may have discarded
+ * @param events hears of the emails that an action discards
  */
 @NullMarked
-public record Operations(OperatorTransactions transactions, Operator operator, Consumer<UUID> onDiscard) {
+public record Operations(OperatorTransactions transactions, Operator operator, FailureEvents events) {
 
     static final int BATCH = 500;
 
@@ -26,7 +25,7 @@ public record Operations(OperatorTransactions transactions, Operator operator, C
     public static final int MOST_SHOWN = 20;
 
     public Operations(OperatorTransactions transactions, Operator operator) {
-        this(transactions, operator, id -> {});
+        this(transactions, operator, FailureEvents.NONE);
     }
 
     public EmailQueries emails() {

@@ -3,6 +3,8 @@ package dev.bookpost.application.outbox.operations;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.actionlog.LoggedAction;
+import dev.bookpost.domain.outbox.events.EmailEvent;
 import dev.bookpost.domain.outbox.rules.RequeueRule;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import java.util.List;
@@ -20,6 +22,15 @@ public record QueueControl(Operations operations) {
         operations.change(repository -> {
             repository.setPaused(paused, operations.operator().name());
             return paused;
+        });
+    }
+
+    /** Ends every wait for a provider. A pause stays, because someone may have begun it since this operator looked. */
+    public void retryNow() {
+        operations.change(repository -> {
+            repository.log(operations.operator().name(), LoggedAction.RETRIED);
+            repository.requestRetry();
+            return true;
         });
     }
 
@@ -42,27 +53,31 @@ public record QueueControl(Operations operations) {
 
     /** Ends an email without sending it, unless it is in flight or finished. */
     public ActionResult discard(UUID id) {
-        ActionResult result = operations.change(repository -> RequeueRule.resultOf(
-                repository,
-                id,
-                repository.discard(
-                        List.of(id), UUID.randomUUID(), operations.operator().name())));
-        if (result == ActionResult.DONE) {
-            RemovalLog.discarded(List.of(id), 1);
-            operations.onDiscard().accept(id);
-        }
-        return result;
+        int discarded = discardPortion(
+                List.of(id),
+                (repository, ids) -> repository.discard(
+                        ids, UUID.randomUUID(), operations.operator().name()));
+        return discarded > 0
+                ? ActionResult.DONE
+                : operations.transactions().manage(repository -> RequeueRule.resultOf(repository, id, 0));
     }
 
     /** Discards the emails in as many transactions as their size requires, and returns how many the action took. */
     int discard(List<UUID> ids, ToIntBiFunction<OperatorRepository, List<UUID>> action) {
-        int discarded = 0;
-        for (List<UUID> portion : operations.transactions().manage(repository -> repository.inPortions(ids))) {
-            int changed = operations.change(repository -> action.applyAsInt(repository, portion));
-            RemovalLog.discarded(portion, changed);
-            discarded += changed;
-            portion.forEach(operations.onDiscard());
-        }
-        return discarded;
+        return operations.transactions().manage(repository -> repository.inPortions(ids)).stream()
+                .mapToInt(portion -> discardPortion(portion, action))
+                .sum();
+    }
+
+    private int discardPortion(List<UUID> ids, ToIntBiFunction<OperatorRepository, List<UUID>> action) {
+        record Discarded(int emails, List<EmailEvent> events) {}
+        Discarded discarded = operations.change(repository -> {
+            int emails = action.applyAsInt(repository, ids);
+            return new Discarded(
+                    emails, emails == 0 ? List.of() : operations.events().storeDiscards(repository, ids));
+        });
+        RemovalLog.discarded(ids, discarded.emails());
+        operations.events().afterCommit(discarded.events());
+        return discarded.emails();
     }
 }

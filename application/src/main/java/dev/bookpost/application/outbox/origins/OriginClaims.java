@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -128,6 +129,12 @@ public final class OriginClaims implements OutboxTransactions, ClaimSource {
         return allowedAmong(candidates, origins);
     }
 
+    /** Returns what chooses the origins whose emails this dispatcher may claim. Call this outside a transaction, and the result inside one. */
+    public BiFunction<Set<Origin>, OriginRepository, Set<Origin>> rule() {
+        claimant();
+        return this::allowedAmong;
+    }
+
     private Set<Origin> allowedAmong(Set<Origin> candidates, OriginRepository origins) {
         Origin own = claimant().origin();
         if (candidates.stream().allMatch(origin -> OriginRule.alwaysAllows(own, origin))) {
@@ -223,5 +230,10 @@ public final class OriginClaims implements OutboxTransactions, ClaimSource {
                 || emails.stream()
                         .map(email -> email.progress().state())
                         .anyMatch(state -> state == MailState.SENT || state == MailState.PUBLISHED);
+    }
+
+    @Override
+    public void beforeSaveWithoutContents(OutboxRepository outbox, List<Mail> emails) {
+        store.beforeSaveWithoutContents(outbox, emails);
     }
 }

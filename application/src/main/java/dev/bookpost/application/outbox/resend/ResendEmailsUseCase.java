@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox.resend;
 
+import dev.bookpost.application.outbox.events.FailureEvents;
 import dev.bookpost.application.outbox.operations.BulkCursor;
 import dev.bookpost.application.outbox.operations.Operations;
 import dev.bookpost.application.outbox.operations.Operator;
@@ -9,6 +10,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.capture.MailPreview;
+import dev.bookpost.domain.outbox.events.EmailEvent;
 import dev.bookpost.domain.outbox.resend.EmailOutline;
 import dev.bookpost.domain.outbox.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.resend.ResendRefusedException;
@@ -23,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,11 +32,11 @@ import org.jspecify.annotations.NullMarked;
  * Reads the contents of finished emails, and sends them again as new emails. The console, the HTTP API, the command, the library and the
  * front desk all use it. A method that throws {@link ResendRefusedException} for one email has queued nothing.
  *
- * @param onDiscard is given each dead email that its copy has replaced
+ * @param events hears of each dead email that its copy has replaced
  */
 @NullMarked
 public record ResendEmailsUseCase(
-        ResendTransactions transactions, Operator operator, MailPreview preview, Consumer<UUID> onDiscard) {
+        ResendTransactions transactions, Operator operator, MailPreview preview, FailureEvents events) {
 
     private static final int BATCH = 25;
     private static final int MAX_TRIES = 5;
@@ -43,15 +44,12 @@ public record ResendEmailsUseCase(
     /** Checking an email loads its contents, so a confirmation checks only this many. */
     public static final int MOST_CHECKED = 200;
 
-    private record Copied(TrackedMail copy, List<UUID> discarded) {}
+    private record Copied(TrackedMail copy, List<EmailEvent> discards) {}
 
     /** Returns it for the same operator and outbox, in a host that has no bookings. */
     public static ResendEmailsUseCase of(Operations operations, MailPreview preview) {
         return new ResendEmailsUseCase(
-                ResendTransactions.of(operations.transactions()),
-                operations.operator(),
-                preview,
-                operations.onDiscard());
+                ResendTransactions.of(operations.transactions()), operations.operator(), preview, operations.events());
     }
 
     /**
@@ -85,7 +83,7 @@ public record ResendEmailsUseCase(
     public TrackedMail sendCopy(UUID id, CopyRequest request) {
         operator.requireMayChange();
         Copied copied = inTransaction(copier -> sendCopy(copier, id, request));
-        copied.discarded().forEach(onDiscard);
+        events.afterCommit(copied.discards());
         return copied.copy();
     }
 
@@ -115,7 +113,8 @@ public record ResendEmailsUseCase(
             copier.store().discard(replaced);
         }
         copier.store().log(UUID.randomUUID(), operator.name(), action, 1);
-        return new Copied(copier.repository().find(copyId).orElseThrow(), replaced);
+        return new Copied(
+                copier.repository().find(copyId).orElseThrow(), events.storeDiscards(copier.repository(), replaced));
     }
 
     /** Whether a copy that the operator has not seen goes to the same address, or makes the same repair. */

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox.runtime;
 
+import dev.bookpost.application.outbox.events.FailureEvents;
 import dev.bookpost.application.outbox.resend.ContentKeeper;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
@@ -17,9 +18,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A dispatcher's transactions, which apply the limit per recipient and keep contents, if those options are set. */
+/** A dispatcher's transactions, which apply the limit per recipient, keep contents and store failure events, if the options ask for that. */
 @NullMarked
-public record DispatchTransactions(OutboxTransactions store, RecipientLimit limit, ContentKeeper keeper)
+public record DispatchTransactions(
+        OutboxTransactions store, RecipientLimit limit, ContentKeeper keeper, FailureEvents events)
         implements OutboxTransactions {
 
     @Override
@@ -46,5 +48,11 @@ public record DispatchTransactions(OutboxTransactions store, RecipientLimit limi
     @Override
     public void beforeSave(OutboxRepository outbox, List<Mail> emails) {
         keeper.keep(outbox, emails);
+        beforeSaveWithoutContents(outbox, emails);
+    }
+
+    @Override
+    public void beforeSaveWithoutContents(OutboxRepository outbox, List<Mail> emails) {
+        events.storeFailures(outbox, emails);
     }
 }

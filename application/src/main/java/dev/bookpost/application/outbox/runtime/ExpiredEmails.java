@@ -39,7 +39,7 @@ final class ExpiredEmails {
         try {
             for (int done = 0; done < Overview.MOST_COUNTED; done += BATCH) {
                 long start = System.nanoTime();
-                List<Mail> ended = RowWriteException.attempt(transactions, System::nanoTime, ExpiredEmails::endBatch);
+                List<Mail> ended = RowWriteException.attempt(transactions, System::nanoTime, this::endBatch);
                 hasWarned = false;
                 if (!ended.isEmpty()) {
                     observer.settled(ended, Duration.ofNanos(System.nanoTime() - start));
@@ -60,11 +60,12 @@ final class ExpiredEmails {
         }
     }
 
-    private static List<Mail> endBatch(OutboxRepository outbox, Consumer<UUID> reached) {
+    private List<Mail> endBatch(OutboxRepository outbox, Consumer<UUID> reached) {
         List<Mail> ended = outbox.waits().lockExpired(BATCH).stream()
                 .map(mail -> mail.with(expired(mail)))
                 .toList();
         ended.forEach(mail -> reached.accept(mail.id()));
+        transactions.beforeSaveWithoutContents(outbox, ended);
         outbox.save(ended);
         return ended;
     }

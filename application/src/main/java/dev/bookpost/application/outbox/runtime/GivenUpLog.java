@@ -24,7 +24,7 @@ record GivenUpLog(OutboxStore store, Function<Mail, Optional<String>> traceIds) 
 
     private static final Logger log = LoggerFactory.getLogger(GivenUpLog.class);
     private static final String SUPPRESSION =
-            "has a recipient that was reported not to exist, or that the provider has blocked, and stays suppressed until that is lifted. It  ";
+            "has a recipient that was reported not to exist, or that the provider has blocked, and stays suppressed until that is lifted. It ";
 
     /** Returns an observer that logs, and passes everything on to the given one. */
     DispatchObserver before(DispatchObserver next) {

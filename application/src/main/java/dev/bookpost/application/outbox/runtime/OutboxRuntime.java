@@ -5,9 +5,11 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.application.outbox.alerts.AlertChecks;
 import dev.bookpost.application.outbox.alerts.AlertPoster;
 import dev.bookpost.application.outbox.alerts.FloodAlert;
+import dev.bookpost.application.outbox.alerts.WebhookEvidence;
 import dev.bookpost.application.outbox.bounces.ReceiveEventsUseCase;
 import dev.bookpost.application.outbox.bounces.RecordBounceUseCase;
 import dev.bookpost.application.outbox.bounces.RecordEventUseCase;
+import dev.bookpost.application.outbox.bounces.WebhookWatch;
 import dev.bookpost.application.outbox.console.BounceSources;
 import dev.bookpost.application.outbox.console.ConnectionLimit;
 import dev.bookpost.application.outbox.console.OwnProcess;
@@ -16,13 +18,14 @@ import dev.bookpost.application.outbox.dispatch.Dispatcher;
 import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.application.outbox.dispatch.Providers;
 import dev.bookpost.application.outbox.dispatch.SendDueUseCase;
+import dev.bookpost.application.outbox.events.EventListeners;
+import dev.bookpost.application.outbox.events.FailureEvents;
 import dev.bookpost.application.outbox.origins.OriginClaims;
 import dev.bookpost.application.outbox.resend.ContentKeeper;
 import dev.bookpost.application.outbox.restore.CheckedTransactions;
 import dev.bookpost.application.outbox.restore.RestoreCheck;
 import dev.bookpost.application.outbox.runtime.OutboxAdapters.DispatcherRole;
 import dev.bookpost.application.outbox.writefailures.WriteWatch;
-import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.health.BusyRecipient;
 import dev.bookpost.domain.outbox.origins.SenderSetup;
@@ -73,6 +76,7 @@ public final class OutboxRuntime implements AutoCloseable {
     private final OutboxStore store;
     private final InstantSource clock;
     private final RestoreCheck restores;
+    private final @Nullable EventListeners listeners;
     private final Retention retention;
     private final WriteWatch writes;
     private final OutboxTransactions transactions;
@@ -94,8 +98,10 @@ public final class OutboxRuntime implements AutoCloseable {
     private volatile boolean appliesRetention = true;
     private volatile @Nullable FloodAlert floodAlert;
 
-    public OutboxRuntime(OutboxOptions options, OutboxStore store, InstantSource clock) {
-        this(options, store, clock, Set.of(), RestoreCheck.of(store));
+    /** Takes the application's listeners, if it has any. */
+    public OutboxRuntime(
+            OutboxOptions options, OutboxStore store, InstantSource clock, @Nullable EventListeners listeners) {
+        this(options, store, clock, Set.of(), RestoreCheck.of(store), listeners);
     }
 
     /** Takes the {@linkplain KeepPolicy#serviceKinds kinds} of the booking service's own emails that keep their contents. */
@@ -105,6 +111,17 @@ public final class OutboxRuntime implements AutoCloseable {
             InstantSource clock,
             Set<String> serviceKinds,
             RestoreCheck restores) {
+        this(options, store, clock, serviceKinds, restores, null);
+    }
+
+    private OutboxRuntime(
+            OutboxOptions options,
+            OutboxStore store,
+            InstantSource clock,
+            Set<String> serviceKinds,
+            RestoreCheck restores,
+            @Nullable EventListeners listeners) {
+        this.listeners = listeners;
         this.restores = restores;
         this.options = options;
         this.store = store;
@@ -118,8 +135,9 @@ public final class OutboxRuntime implements AutoCloseable {
         OutboxTransactions checked = new CheckedTransactions(store, restores);
         ContentKeeper keeper = new ContentKeeper(keeping, System::nanoTime);
         writes = new WriteWatch(checked, health::hasUnwrittenResults, clock);
-        transactions = new DispatchTransactions(writes, options.recipientLimit(), keeper);
-        eventTransactions = new DispatchTransactions(checked, options.recipientLimit(), keeper);
+        FailureEvents events = listeners == null ? FailureEvents.NONE : listeners;
+        transactions = new DispatchTransactions(writes, options.recipientLimit(), keeper, events);
+        eventTransactions = new DispatchTransactions(checked, options.recipientLimit(), keeper, events);
     }
 
     /** Starts the background work. Call it after everything else that can fail, so that a failed start claims nothing. */
@@ -142,6 +160,7 @@ public final class OutboxRuntime implements AutoCloseable {
             tasks.parkLongGroups();
             tasks.logStalls(health);
             tasks.alertOnFloods(floods);
+            Optional.ofNullable(listeners).ifPresent(own -> tasks.adoptEvents(own, claims.getFirst()));
         } else if (hasAlertChannel) {
             work.start(List.of(), alerts); // this process only checks for alerts
         }
@@ -270,17 +289,9 @@ public final class OutboxRuntime implements AutoCloseable {
                 new WrittenEmails(this::onWrittenOutsidePolls, new WrittenEmails(work::onWritten, metrics));
         RecordEventUseCase recordEvent = new RecordEventUseCase(
                 store, eventTransactions, options.rules(), recordBounce, observer, onDelivered, clock);
+        WebhookWatch watch = new WebhookWatch(store, work::onNews, clock);
         return new ReceiveEventsUseCase(
-                parsers,
-                (provider, event) -> {
-                    boolean isOurs = recordEvent.record(provider, event);
-                    if (isOurs && event.type().bounce() != BounceType.NONE) {
-                        onBounce();
-                    }
-                    return isOurs;
-                },
-                metrics::unmatchedEvent,
-                clock);
+                parsers, new WebhookRecorder(recordEvent, watch, this::onBounce), metrics::unmatchedEvent, clock);
     }
 
     /**
@@ -351,7 +362,11 @@ public final class OutboxRuntime implements AutoCloseable {
     public OwnProcess process(Supplier<Optional<Provider>> provider) {
         return new OwnProcess(
                 writes,
-                () -> new BounceSources(provider.get(), webhooks, hasMailbox),
+                () -> new BounceSources(
+                        provider.get(),
+                        webhooks,
+                        hasMailbox,
+                        WebhookEvidence.ofAll(store.alerts().values())),
                 () -> appliesRetention ? Optional.of(options.deadRetention()) : Optional.empty(),
                 consoleConnections);
     }

@@ -3,14 +3,14 @@ package dev.bookpost.application.outbox.runtime;
 import dev.bookpost.application.outbox.alerts.AlertChecks;
 import dev.bookpost.application.outbox.alerts.AlertPoster;
 import dev.bookpost.application.outbox.alerts.FloodAlert;
-import dev.bookpost.application.outbox.alerts.MemoryAlerts;
 import dev.bookpost.application.outbox.alerts.RestoreAlert;
 import dev.bookpost.application.outbox.alerts.WriteAlert;
 import dev.bookpost.application.outbox.bounces.ReadBouncesUseCase;
 import dev.bookpost.application.outbox.bounces.WatchedMailbox;
+import dev.bookpost.application.outbox.events.EventListeners;
+import dev.bookpost.application.outbox.origins.OriginClaims;
 import dev.bookpost.application.outbox.restore.RestoreCheck;
 import dev.bookpost.application.outbox.writefailures.WriteWatch;
-import dev.bookpost.domain.outbox.health.AlertRepository;
 import dev.bookpost.domain.outbox.runtime.Batches;
 import dev.bookpost.domain.outbox.runtime.WriteFailure;
 import dev.bookpost.domain.outbox.store.OperatorTransactions;
@@ -54,7 +54,12 @@ record PeriodicTasks(Running running, OutboxStore store, WorkTracker work, Outbo
         running.everyUntilShutdown(
                 Collections.max(List.of(RETENTION_PERIOD, options.dispatching().poll())),
                 () -> true,
-                () -> retention.apply(sendsEmails));
+                () -> retention.apply(sendsEmails, work.mayHaveFreeEvents()));
+    }
+
+    void adoptEvents(EventListeners listeners, OriginClaims claims) {
+        running.everyUntilShutdown(
+                CHECK_PERIOD, () -> work.isAdoptionDue(clock.instant()), () -> listeners.adopt(claims.rule()));
     }
 
     void readBounces(OutboxAdapters.Mailbox mailbox, AlertChecks alerts) {
@@ -88,8 +93,7 @@ record PeriodicTasks(Running running, OutboxStore store, WorkTracker work, Outbo
     }
 
     void alertOnRestores(OperatorTransactions transactions, RestoreCheck restores, AlertPoster poster) {
-        AlertRepository announced = poster.hasChannel() ? store.alerts() : new MemoryAlerts(clock);
-        RestoreAlert alert = new RestoreAlert(transactions, restores::restoredAt, announced, poster, clock);
+        RestoreAlert alert = new RestoreAlert(transactions, restores::restoredAt, store.alerts(), poster, clock);
         running.every(CHECK_PERIOD, alert::isDue, alert::check);
     }
 }

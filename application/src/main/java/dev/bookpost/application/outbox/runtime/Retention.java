@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox.runtime;
 
+import dev.bookpost.application.outbox.events.DeliverEventsUseCase;
 import dev.bookpost.application.outbox.resend.KeptRetention;
 import dev.bookpost.application.outbox.restore.RestoreCheck;
 import dev.bookpost.domain.outbox.resend.DeadRetention;
@@ -19,7 +20,7 @@ record Retention(OutboxStore store, RestoreCheck restores, KeepPolicy keeping, D
     private static final int BATCH = 500;
 
     /** Deletes the contents before the history, because an erasure finds them through their history. */
-    void apply(boolean sendsEmails) {
+    void apply(boolean sendsEmails, boolean mayHaveFreeEvents) {
         restores.require();
         try {
             new KeptRetention(store, keeping, dead.period()).run(sendsEmails);
@@ -28,6 +29,9 @@ record Retention(OutboxStore store, RestoreCheck restores, KeepPolicy keeping, D
                             ? store.applyRetention(dead.period(), BATCH)
                             : store.applyDefaultRetention(dead.period(), BATCH))
                     == BATCH);
+        }
+        if (mayHaveFreeEvents) {
+            DeliverEventsUseCase.deleteUntaken(store, dead.period());
         }
     }
 }

@@ -3,8 +3,10 @@ package dev.bookpost.application.outbox.runtime;
 import dev.bookpost.application.outbox.alerts.AlertChecks;
 import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.store.Idleness;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -51,18 +53,27 @@ public final class WorkTracker {
     private final AtomicReference<@Nullable UUID> unannounced = new AtomicReference<>();
 
     private final AtomicBoolean wasInTrouble = new AtomicBoolean();
+
+    /** Whether the latest look suggests free events. It is null if there has been none since this was last read. */
+    private final AtomicReference<@Nullable Boolean> signOfEvents = new AtomicReference<>();
+
+    private final Duration lookForEventsEvery;
+    private Instant lookedForEventsAt = Instant.EPOCH;
+    private volatile boolean mayHaveFreeEvents = true;
     private volatile List<Worker> workers = List.of();
     private volatile Optional<AlertChecks> alerts = Optional.empty();
 
     public WorkTracker(OutboxStore store, Duration poll) {
         this.store = store;
         ownEmails = new OwnEmails(store);
+        lookForEventsEvery = poll.multipliedBy(2).plusSeconds(30);
         hasLongPoll = poll.compareTo(DispatcherSettings.DEFAULT.poll()) > 0;
     }
 
     /** Begins a run. Call it before the dispatchers start. */
     public void start(List<Worker> dispatchers, AlertChecks checks) {
         queue.set(QueueState.UNCHANGED);
+        noteFreeEvents(true);
         workers = dispatchers;
         alerts = Optional.of(checks);
     }
@@ -115,6 +126,7 @@ public final class WorkTracker {
     public void onWritten(Mail mail) {
         unannounced.updateAndGet(id -> mail.id().equals(id) ? null : id);
         ownEmails.onWritten(mail);
+        noteFreeEvents(true); // a busy dispatcher makes no idle checks
         queue.compareAndSet(QueueState.UNCHANGED, QueueState.CHANGED);
         alerts.ifPresent(checks -> checks.onWritten(mail));
     }
@@ -128,11 +140,36 @@ public final class WorkTracker {
     public boolean checkIdle() {
         boolean isIdle = false;
         try {
-            isIdle = store.isIdle();
+            Idleness found = store.idleness();
+            noteFreeEvents(found.mayHaveFreeEvents());
+            isIdle = found.isIdle();
             return isIdle;
         } finally { // also after a failure, because claims then go on and need parking
             queue.set(isIdle ? QueueState.IDLE : QueueState.CHANGED);
         }
+    }
+
+    private void noteFreeEvents(boolean mayExist) {
+        mayHaveFreeEvents = mayExist;
+        signOfEvents.set(mayExist);
+    }
+
+    /** Whether a stopped process may have left events for listeners. It does not ask the database. */
+    boolean mayHaveFreeEvents() {
+        return mayHaveFreeEvents;
+    }
+
+    /**
+     * The same, but true only once for each sign of them, so that it happens no more often than the polls. It is also true now and then
+     * while nothing looks for a sign, as in a Kafka consumer or while a provider's quota is used up.
+     */
+    synchronized boolean isAdoptionDue(Instant now) {
+        Boolean sign = signOfEvents.getAndSet(null);
+        if (sign == null && Duration.between(lookedForEventsAt, now).abs().compareTo(lookForEventsEvery) < 0) {
+            return false;
+        }
+        lookedForEventsAt = now;
+        return sign == null || sign;
     }
 
     boolean isIdle() {

@@ -74,9 +74,8 @@ public final class IsolatedWrites {
                     clock,
                     (outbox, reached) -> lock.apply(outbox).map(mail -> {
                         reached.accept(mail.id());
-                        if (form == Form.COMPLETE || form == Form.ASCII) {
+                        if (keepsExtras(form)) {
                             saveDelivery.accept(outbox);
-                            transactions.beforeSave(outbox, List.of(mail));
                         }
                         return write(outbox, mail, form, reason);
                     }));
@@ -90,8 +89,9 @@ public final class IsolatedWrites {
         }
     }
 
-    private static Mail write(OutboxRepository outbox, Mail mail, Form form, String cause) {
+    private Mail write(OutboxRepository outbox, Mail mail, Form form, String cause) {
         if (form == Form.WITHOUT_HISTORY && isFinished(mail) && outbox.deleteWithoutHistory(mail.id())) {
+            transactions.beforeSaveWithoutContents(outbox, List.of(mail));
             return mail;
         }
         Mail simplified = switch (form) {
@@ -99,8 +99,17 @@ public final class IsolatedWrites {
             case ASCII, WITHOUT_DELIVERY -> inAscii(mail);
             case WITHOUT_HISTORY, DEAD -> inAscii(asDead(mail, cause));
         };
+        if (keepsExtras(form)) {
+            transactions.beforeSave(outbox, List.of(simplified));
+        } else {
+            transactions.beforeSaveWithoutContents(outbox, List.of(simplified));
+        }
         outbox.save(List.of(simplified));
         return simplified;
+    }
+
+    private static boolean keepsExtras(Form form) {
+        return form == Form.COMPLETE || form == Form.ASCII;
     }
 
     public static boolean isFinished(Mail mail) {

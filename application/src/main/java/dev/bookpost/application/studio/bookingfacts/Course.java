@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -99,11 +100,12 @@ public record Course(Resource resource, List<Slot> sessions) {
         return indexOf(datesLike(session), session.start()) + 1;
     }
 
-    /** Returns the next session of each other weekly time that still has one. */
-    public List<Slot> otherTimes(Slot session, Instant now) {
+    /** Returns the next session of each other weekly time that still has one, besides those that a member has. */
+    public List<Slot> otherTimes(Slot session, Instant now, Predicate<Slot> isOwn) {
         Set<WeeklyTime> seen = new HashSet<>(Set.of(WeeklyTime.of(session, resource)));
         return sessions.stream()
-                .filter(other -> other.start().isAfter(now) && seen.add(WeeklyTime.of(other, resource)))
+                .filter(other ->
+                        other.start().isAfter(now) && !isOwn.test(other) && seen.add(WeeklyTime.of(other, resource)))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -66,12 +67,20 @@ public record OwnCourse(Resource resource, List<Booking> bookings, Set<Instant> 
                 .toList();
     }
 
-    /** Returns the upcoming dates with this session's weekly time that she does not have. */
-    public List<Slot> missingLike(Slot session, Instant now) {
+    /** Returns the upcoming dates that she does not have. */
+    public List<Slot> missing(Instant now) {
         return Course.of(resource).stream()
-                .flatMap(course -> course.upcomingLike(session, now).stream())
-                .filter(date -> !has(date))
+                .flatMap(course -> course.sessions().stream())
+                .filter(date -> date.start().isAfter(now) && !has(date))
                 .toList();
+    }
+
+    /** Whether she has any date at this session's weekly time. */
+    public boolean hasWeeklyTimeOf(Slot session) {
+        WeeklyTime time = WeeklyTime.of(session, resource);
+        return starts.stream()
+                .anyMatch(start -> WeeklyTime.of(Slot.of(start, session.length()), resource)
+                        .equals(time));
     }
 
     /** Returns the note of the first of her bookings that has one, or an empty string. */

@@ -16,6 +16,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,7 +76,7 @@ public record Remarks(BookingFacts facts, Texts texts) {
         Instant start = booking.slot().start();
         Times times = new Times(texts, resource.rules().zone());
         if (resource.isCourse() && facts.holdsCourse(booking)) {
-            return List.of(texts.get("remark.course.held"));
+            return heldCourse(booking.slot(), resource, now);
         }
         return Course.at(resource, start)
                 .filter(course -> course.sessions().stream()
@@ -99,13 +100,44 @@ public record Remarks(BookingFacts facts, Texts texts) {
                 .toList();
     }
 
-    /** Names the upcoming dates with this session's weekly time that a member does not have, or returns an empty string. */
-    public String missingDates(OwnCourse course, Slot session, Instant now) {
-        Times times = new Times(texts, course.resource().rules().zone());
-        List<String> days = course.missingLike(session, now).stream()
+    private List<String> heldCourse(Slot held, Resource resource, Instant now) {
+        List<Slot> others = Course.at(resource, held.start())
+                .map(course -> course.otherTimes(held, now, date -> false))
+                .orElse(List.of());
+        return others.isEmpty()
+                ? List.of(texts.get("remark.course.held"))
+                : List.of(
+                        texts.get("remark.course.held.weekly", weeklyTimes(resource, List.of(held))),
+                        texts.get("remark.course.times", weeklyTimes(resource, others)));
+    }
+
+    /**
+     * Names what a member lacks of a course, or returns an empty string: the upcoming dates at the weekly times that she has booked, and
+     * the other weekly times.
+     */
+    public String missingDates(OwnCourse own, Instant now) {
+        Resource resource = own.resource();
+        Times times = new Times(texts, resource.rules().zone());
+        Map<Boolean, List<Slot>> missing =
+                own.missing(now).stream().collect(Collectors.partitioningBy(own::hasWeeklyTimeOf));
+        String days = missing.getOrDefault(true, List.of()).stream()
                 .map(date -> times.day(date.start()))
-                .toList();
-        return days.isEmpty() ? "" : texts.get("remark.course.missing", String.join(", ", days));
+                .distinct()
+                .collect(Collectors.joining(", "));
+        String others = weeklyTimes(resource, missing.getOrDefault(false, List.of()));
+        return String.join(
+                        " ",
+                        days.isEmpty() ? "" : texts.get("remark.course.missing", days),
+                        others.isEmpty() ? "" : texts.get("remark.course.times", others))
+                .strip();
+    }
+
+    private String weeklyTimes(Resource resource, List<Slot> sessions) {
+        Times times = new Times(texts, resource.rules().zone());
+        return sessions.stream()
+                .map(session -> times.format("class-moved.time", session.start().atZone(times.zone())))
+                .distinct()
+                .collect(Collectors.joining(", "));
     }
 
     /** Says how long a class runs now, if these booked times still have its old length. */

@@ -36,6 +36,7 @@ public record EditWarnings(Transactions transactions, Clock clock) {
     public List<String> ofNew(Resource example, Resource added, Texts texts) {
         TimetableWarnings timetable = new TimetableWarnings(example, added, texts, clock.instant());
         return Stream.of(
+                        timetable.crowdedCourse(),
                         timetable.wrongEnds(),
                         timetable.clashes(
                                 period -> transactions.call(tx -> tx.bookings().sharedSchedule(period))),
@@ -66,6 +67,7 @@ public record EditWarnings(Transactions transactions, Clock clock) {
                     .sum();
             TimetableWarnings timetable = new TimetableWarnings(before, plan.resource(), texts, now);
             return Stream.of(
+                            timetable.crowdedCourse(),
                             timetable.wrongEnds(),
                             timetable.clashes(tx.bookings()::sharedSchedule),
                             timetable.overbooked(booked),

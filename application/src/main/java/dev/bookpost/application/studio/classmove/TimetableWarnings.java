@@ -1,5 +1,6 @@
 package dev.bookpost.application.studio.classmove;
 
+import dev.bookpost.application.studio.bookingfacts.Course;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.booking.SharedSchedule;
 import dev.bookpost.domain.studio.heldseats.HeldSeats;
@@ -8,17 +9,23 @@ import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.domain.studio.text.Times;
 import dev.bookpost.domain.studio.time.Overlaps;
 import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,6 +41,8 @@ record TimetableWarnings(Resource before, Resource after, Texts texts, Instant n
 
     /** A timetable with one wrong length has that mistake in every session. */
     private static final int MAX_ENDS = 3;
+
+    private static final int USUAL_COURSE_DAYS = 3;
 
     /** Names each resource whose teacher or room the class takes, with the first such session. */
     List<String> clashes(Function<Slot, SharedSchedule> schedules) {
@@ -88,6 +97,41 @@ record TimetableWarnings(Resource before, Resource after, Texts texts, Instant n
                 .filter(peak -> peak > after.capacity())
                 .toList();
         return peaks.isEmpty() ? List.of() : List.of("warning.capacity|" + peaks.size() + "|" + Collections.max(peaks));
+    }
+
+    /** Describes a course that has gained weekly times, and meets twice on one day or on most days. Those are likely leftover opening hours. */
+    List<String> crowdedCourse() {
+        List<Slot> sessions = sessionsOfCourse(after);
+        Set<WeeklyTime> weekly = weeklyTimes(after, sessions);
+        Map<DayOfWeek, List<LocalTime>> days = weekly.stream()
+                .collect(Collectors.groupingBy(
+                        WeeklyTime::day, TreeMap::new, Collectors.mapping(WeeklyTime::time, Collectors.toList())));
+        boolean isUsual = weekly.size() == days.size() && days.size() <= USUAL_COURSE_DAYS;
+        if (isUsual
+                || weekly.size()
+                        <= weeklyTimes(before, sessionsOfCourse(before)).size()) {
+            return List.of();
+        }
+        String hours = days.entrySet().stream()
+                .map(day -> hoursOf(day.getKey(), day.getValue()))
+                .collect(Collectors.joining(", "));
+        return List.of("warning.course|" + sessions.size() + "|" + weekly.size() + "|" + hours);
+    }
+
+    private String hoursOf(DayOfWeek day, List<LocalTime> starts) {
+        LocalDateTime first = LocalDate.EPOCH.with(day).atTime(Collections.min(starts));
+        LocalTime end = Collections.max(starts).plusMinutes(after.ownRules().shortestLength());
+        return times().format("class-moved.time", first) + "–" + end;
+    }
+
+    private static List<Slot> sessionsOfCourse(Resource resource) {
+        return Course.of(resource).map(Course::sessions).orElse(List.of());
+    }
+
+    private static Set<WeeklyTime> weeklyTimes(Resource resource, List<Slot> sessions) {
+        return sessions.stream()
+                .map(session -> WeeklyTime.of(session, resource))
+                .collect(Collectors.toSet());
     }
 
     /** Names the entries of the timetable that read like one session, but end later than it does. */

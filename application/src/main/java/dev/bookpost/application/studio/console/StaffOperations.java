@@ -4,7 +4,6 @@ import dev.bookpost.application.outbox.operations.Operations;
 import dev.bookpost.application.outbox.operations.Operator;
 import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.domain.outbox.ActionResult;
-import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OperatorTransactions;
 import dev.bookpost.domain.studio.Transactions;
@@ -41,10 +40,8 @@ public record StaffOperations(Transactions transactions) implements OperatorTran
         return new Operations(this, new Operator("", false, false));
     }
 
-    /** Returns the names of the members among the recipients, by address. The caller may already read these emails. */
-    public Map<String, String> recipientNames(List<TrackedMail> emails) {
-        return transactions.call(tx ->
-                tx.members().names(emails.stream().map(TrackedMail::recipient).toList()));
+    public MemberAddresses addresses() {
+        return new MemberAddresses(transactions);
     }
 
     /** Throws the refusal that explains the result, unless the action was done. */

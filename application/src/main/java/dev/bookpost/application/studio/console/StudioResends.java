@@ -1,5 +1,6 @@
 package dev.bookpost.application.studio.console;
 
+import dev.bookpost.application.outbox.events.FailureEvents;
 import dev.bookpost.application.outbox.operations.Operator;
 import dev.bookpost.application.outbox.resend.CopyRequest;
 import dev.bookpost.application.outbox.resend.ResendEmailsUseCase;
@@ -47,7 +48,7 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
 
     /** Returns the use case, with the studio's rules for its own emails. */
     public ResendEmailsUseCase as(Operator operator) {
-        return new ResendEmailsUseCase(this, operator, preview, id -> {});
+        return new ResendEmailsUseCase(this, operator, preview, FailureEvents.NONE);
     }
 
     /** Queues a copy of any email, and returns the copy. */

@@ -78,6 +78,7 @@ public record CourseDates(List<CourseDate> dates, List<Booking> own, boolean awa
             dates.add(new CourseDate(slot, status));
         }
         boolean awaitsAddress = member.filter(known -> !known.emailConfirmed()).isPresent()
+                && sessions.stream().anyMatch(own::has) // Confirming books no other weekly time.
                 && own.bookings().stream().anyMatch(new BookingFacts(tx)::holdsCourse);
         return new CourseDates(dates, own.bookings(), awaitsAddress);
     }

@@ -31,7 +31,7 @@ public final class FailureCleanup {
                 .forEach(suppression -> operations.suppressed().lift(new EmailAddress(suppression.address())));
         Overview now = overview();
         if (!now.stats().paused() && (now.waiting() > 0 || MailFlow.of(now) != MailFlow.FLOWING)) {
-            operations.control().setPaused(false);
+            operations.control().retryNow();
         }
     }
 

@@ -202,7 +202,7 @@ public record BookingEmails(BookingFacts facts) {
         return dates.size() == 1
                 ? String.join(" ", new Remarks(facts, texts).releasedTime(dates.getFirst(), resource))
                 : texts.get(
-                        "series.request",
+                        resource.isCourse() ? "course.request" : "series.request",
                         dates.size(),
                         times.day(dates.getFirst().slot().start()),
                         times.day(dates.getLast().slot().start()));

@@ -1,5 +1,8 @@
 package dev.bookpost.application.studio.emails;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.application.studio.bookingfacts.BookingFacts;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.studio.Transaction;
@@ -13,6 +16,8 @@ import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.domain.studio.text.Times;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -49,22 +54,41 @@ public record ConfirmationLinks(Transaction tx, Instant now) {
         return !member.emailConfirmed() && !address.equals(member.email());
     }
 
-    /** Emails a new link to the address that the member has yet to confirm. */
-    public void send(Member member) {
-        send(member, addressOf(member));
+    /**
+     * Emails a new link to the address that the member has yet to confirm.
+     *
+     * @param waitsForAddress whether her bookings wait for that. Otherwise a request of hers waits for staff
+     */
+    public void send(Member member, boolean waitsForAddress) {
+        send(member, addressOf(member), waitsForAddress);
     }
 
-    /** Emails a new link to this address, and names the waitlist that the member has asked to join. */
-    public void send(Member member, EmailAddress address) {
+    /** Emails a new link to this address, and names the booking or the waitlist that waits for it. */
+    public void send(Member member, EmailAddress address, boolean waitsForAddress) {
         Token token = issue(member, address);
         Studio studio = tx.resources().studio();
         NewMail email = address.equals(member.email())
                 ? MemberMails.welcome(member, studio, token)
                 : MemberMails.emailChange(member, address, studio, token);
-        tx.outbox()
-                .add(aboutWaitlist(member)
-                        .map(text -> withParagraph(email, text))
-                        .orElse(email));
+        String waiting = Stream.concat(
+                        waitsForAddress ? aboutHeldBookings(member) : Stream.empty(), aboutWaitlist(member).stream())
+                .collect(Collectors.joining(" "));
+        tx.outbox().add(waiting.isEmpty() ? email : withParagraph(email, waiting));
+    }
+
+    private Stream<String> aboutHeldBookings(Member member) {
+        Texts texts = new Texts(member.locale());
+        return tx.bookings().findAhead(member.id(), now).stream()
+                .filter(new BookingFacts(tx)::isHeldForAddress)
+                .map(held -> {
+                    Resource resource = tx.resources().get(held.resourceId());
+                    Times times = new Times(texts, resource.rules().zone());
+                    return texts.get(
+                            "remark.holding",
+                            resource.name().in(member.locale()),
+                            times.dayAndClock(held.slot().start()),
+                            times.dayAndClock(requireNonNull(held.state().holdUntil())));
+                });
     }
 
     private Optional<String> aboutWaitlist(Member member) {

@@ -70,9 +70,8 @@ public record SeriesEmails(BookingFacts facts) {
                 state.isLive() ? remarks.teachersAndPlace(resource, slots) : List.of(cause(state, byDesk, texts)));
         sentences.addAll(remarks.cost(dates, resource, state.fixedAt()));
         sentences.addAll(remarks.deadline(resource, dates, state.fixedAt()));
-        String missing = course.map(
-                        own -> remarks.missingDates(own, changed.getLast().slot(), state.fixedAt()))
-                .orElse("");
+        String missing =
+                course.map(own -> remarks.missingDates(own, state.fixedAt())).orElse("");
         // A stranger may have typed the member's own reason.
         String reason = state.reason() == null || state.cancelledBy() == BookingState.Actor.MEMBER
                 ? ""

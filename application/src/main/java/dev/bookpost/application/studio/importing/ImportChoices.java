@@ -15,16 +15,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ImportChoices(Answer names, boolean replace, Map<Long, Answer> byLine, Map<Long, Boolean> passes) {
 
-    /** For the API, where nobody can be asked. */
-    public static final ImportChoices UNATTENDED = new ImportChoices(Answer.AUTOMATIC, true, Map.of(), Map.of());
+    /** What the page does when nothing is ticked, and so what the API does. */
+    public static final ImportChoices DEFAULTS = new ImportChoices(Answer.FAMILY, false, Map.of(), Map.of());
 
     /** An answer to a {@link Question}. */
     public enum Answer {
         FAMILY,
         SAME_PERSON,
         RENAME,
-        /** Renames an account that staff manage. Beside any other, it adds a family member. */
-        AUTOMATIC,
         ADD,
         SKIP
     }

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,7 +15,7 @@ public record ImportFile(List<ImportLine> lines, int nameColumn, int emailColumn
 
     /** Adds the errors that only show when lines are compared with each other. */
     public void checkDuplicates(LineErrors errors) {
-        people(line -> line.kind() != ImportLine.LineType.HEADING, errors);
+        people(line -> line.kind() != ImportLine.LineType.HEADING, ImportLine::name, errors);
     }
 
     /** Reports that a line needs a name: once for the whole file if no column is read as the name. */
@@ -27,7 +28,8 @@ public record ImportFile(List<ImportLine> lines, int nameColumn, int emailColumn
     }
 
     /** Groups the lines that describe the same person, and reports those that might be different people. */
-    Collection<List<ImportLine>> people(Predicate<ImportLine> included, LineErrors errors) {
+    Collection<List<ImportLine>> people(
+            Predicate<ImportLine> included, Function<ImportLine, String> spelling, LineErrors errors) {
         List<List<ImportLine>> people = new ArrayList<>();
         Map<String, List<ImportLine>> byAddress = new HashMap<>();
         PersonIndex<List<ImportLine>> byPhone = new PersonIndex<>();
@@ -35,7 +37,8 @@ public record ImportFile(List<ImportLine> lines, int nameColumn, int emailColumn
             List<ImportLine> same = line.email() == null
                     ? withSamePhone(line, byPhone)
                     : byAddress.computeIfAbsent(
-                            line.email().value() + " " + PersonText.key(line.name()), unused -> new ArrayList<>(1));
+                            line.email().value() + " " + PersonText.key(spelling.apply(line)),
+                            unused -> new ArrayList<>(1));
             if (same.isEmpty()) {
                 people.add(same);
                 same.add(line);

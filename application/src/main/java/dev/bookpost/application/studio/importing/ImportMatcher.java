@@ -1,6 +1,5 @@
 package dev.bookpost.application.studio.importing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.studio.importing.ImportChoices.Answer;
@@ -61,22 +60,18 @@ final class ImportMatcher {
     private final ImportFile file;
     private final ImportChoices choices;
     private final LineErrors errors;
-    private final Predicate<Member> ownsName;
+    private final HouseholdNames spelling;
     private final Map<EmailAddress, Member> byEmail = new HashMap<>();
     private final PersonIndex<Member> byIdentity = new PersonIndex<>();
     private final Set<UUID> matched = new HashSet<>();
 
-    ImportMatcher(
-            ImportFile file,
-            ImportChoices choices,
-            List<Member> members,
-            Predicate<Member> ownsName,
-            LineErrors errors) {
+    ImportMatcher(ImportFile file, ImportChoices choices, List<Member> members, SameNames names, LineErrors errors) {
         this.file = file;
         this.choices = choices;
-        this.ownsName = ownsName;
         this.errors = errors;
         members.forEach(member -> byEmail.put(member.email(), member));
+        spelling = new HouseholdNames(
+                names, byEmail, file.lines().stream().filter(choices::includes).toList());
         Set<EmailAddress> listed = file.lines().stream()
                 .filter(line -> line.email() != null)
                 .flatMap(line -> Stream.of(line.email(), familyPlaceholder(line)))
@@ -88,7 +83,7 @@ final class ImportMatcher {
     }
 
     List<Match> match() {
-        Collection<List<ImportLine>> people = file.people(choices::includes, errors);
+        Collection<List<ImportLine>> people = file.people(choices::includes, spelling::of, errors);
         Map<EmailAddress, List<ImportLine>> households = new HashMap<>();
         for (List<ImportLine> person : people) {
             EmailAddress email = person.getFirst().email();
@@ -111,14 +106,14 @@ final class ImportMatcher {
             return new Holder(household.getFirst(), household.getFirst().name(), true);
         }
         Optional<ImportLine> certain = household.stream()
-                .filter(line -> PersonText.sameName(line.name(), account.name()))
+                .filter(line -> spelling.of(line).equals(account.name()))
                 .findFirst()
                 .or(() -> household.stream()
                         .filter(line ->
                                 line.name().isEmpty() || PersonText.isDamaged(line.name()) || isUnnamed(account))
                         .findFirst());
         Optional<ImportLine> chosen = certain.or(() -> household.stream()
-                .filter(line -> !isKnownRelative(line) && isChosenAs(account, line))
+                .filter(line -> !isKnownRelative(line) && choices.aboutName(line) != Answer.FAMILY)
                 .findFirst());
         return new Holder(chosen.orElse(null), account.name(), certain.isPresent());
     }
@@ -126,11 +121,6 @@ final class ImportMatcher {
     /** A staff account that was created from an address alone is named after it. */
     private static boolean isUnnamed(Member member) {
         return member.role() != Role.MEMBER && member.email().value().startsWith(member.name() + "@");
-    }
-
-    private boolean isChosenAs(Member account, ImportLine line) {
-        Answer answer = choices.aboutName(line);
-        return answer == Answer.AUTOMATIC ? !ownsName.test(account) : answer != Answer.FAMILY;
     }
 
     private boolean isKnownRelative(ImportLine line) {
@@ -170,10 +160,8 @@ final class ImportMatcher {
         return new Match(person, known, line.email(), null, !holder.certain(), namesake);
     }
 
-    /** Derived from the shared address and the name, so that a later import finds the person even with a new number. */
-    private static EmailAddress familyPlaceholder(ImportLine line) {
-        String seed = requireNonNull(line.email()).value() + " " + PersonText.key(line.name());
-        return Member.noEmail(UUID.nameUUIDFromBytes(seed.getBytes(UTF_8)));
+    private EmailAddress familyPlaceholder(ImportLine line) {
+        return HouseholdNames.placeholder(requireNonNull(line.email()), spelling.of(line));
     }
 
     private @Nullable Member findByIdentity(ImportLine line, Predicate<Member> eligible) {

@@ -32,19 +32,27 @@ final class ImportPlanner {
     private final Locale defaultLocale;
     private final ZoneId zone;
     private final Set<UUID> withPassword;
+    private final SameNames names;
     private final LineErrors errors = new LineErrors();
 
-    ImportPlanner(ImportFile file, ImportChoices choices, Locale defaultLocale, ZoneId zone, Set<UUID> withPassword) {
+    ImportPlanner(
+            ImportFile file,
+            ImportChoices choices,
+            Locale defaultLocale,
+            ZoneId zone,
+            Set<UUID> withPassword,
+            SameNames names) {
         this.file = file;
         this.choices = choices;
         this.defaultLocale = defaultLocale;
         this.zone = zone;
         this.withPassword = withPassword;
+        this.names = names;
     }
 
     /** Takes all members and resources, and a way to read the passes of some of them. */
     ImportPlan plan(List<Member> members, List<Resource> resources, Function<List<UUID>, List<Pass>> passesOf) {
-        List<Match> matches = new ImportMatcher(file, choices, members, this::ownsName, errors).match();
+        List<Match> matches = new ImportMatcher(file, choices, members, names, errors).match();
         ImportedPasses passes = new ImportedPasses(
                 resources,
                 passesOf.apply(matches.stream()
@@ -160,11 +168,10 @@ final class ImportPlanner {
         if (!isNewText(line.name(), member.name(), notes)) {
             return member.name();
         }
-        Answer answer = choices.aboutName(line);
-        if (!ownsName(member) && (answer == Answer.RENAME || answer == Answer.AUTOMATIC)) {
+        if (!ownsName(member) && choices.aboutName(line) == Answer.RENAME) {
             return line.name();
         }
-        if (!PersonText.sameName(line.name(), member.name())) {
+        if (!names.test(line.name(), member.name())) {
             notes.add(note(ownsName(member) ? "import.note.owned" : "import.note.kept", line.name()));
         }
         return member.name();

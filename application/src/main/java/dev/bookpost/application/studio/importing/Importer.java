@@ -35,13 +35,15 @@ public record Importer(Transactions transactions, Clock clock) {
         return transactions.call(tx -> plan(tx, actor, file, choices));
     }
 
-    /** Saves the file, and invites the new members who have an address if asked to. */
-    public ImportPlan save(Member actor, ImportFile file, ImportChoices choices, boolean invite) {
+    /** Saves the file, and invites the new members who have an address if asked to. The check can refuse the plan first. */
+    public ImportPlan save(
+            Member actor, ImportFile file, ImportChoices choices, boolean invite, Consumer<ImportPlan> check) {
         Access.toRunDesk(actor);
         return transactions.call(tx -> {
             DirectoryRepository directory = tx.directory();
             directory.lockForImport(); // A second import must see the first one's members.
             ImportPlan plan = plan(tx, actor, file, choices);
+            check.accept(plan);
             List<Member> created = plan.created();
             inBatches(created, batch -> refuseIfChanged(directory.addAll(batch) != batch.size()));
             if (invite) {
@@ -63,7 +65,12 @@ public record Importer(Transactions transactions, Clock clock) {
         List<Member> members = tx.directory().all();
         ZoneId zone = tx.resources().studio().zone();
         return new ImportPlanner(
-                        file, choices, actor.locale(), zone, tx.members().withPassword(members))
+                        file,
+                        choices,
+                        actor.locale(),
+                        zone,
+                        tx.members().withPassword(members),
+                        new SameNames(tx.directory()::plainSpelling))
                 .plan(members, tx.resources().all(), tx.passes()::ofAll);
     }
 

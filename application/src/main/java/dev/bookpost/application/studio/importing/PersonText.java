@@ -14,7 +14,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PersonText {
     private static final Pattern SEPARATORS = Pattern.compile("[\\s\\p{Pd}.,'’]+");
-    private static final Pattern ACCENTS = Pattern.compile("\\p{InCombiningDiacriticalMarks}");
     private static final Pattern NOT_DIGITS = Pattern.compile("^\\+82|\\D");
     private static final Pattern LEADING_ZEROS = Pattern.compile("^0+");
 
@@ -40,16 +39,11 @@ final class PersonText {
         return SEPARATORS.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
     }
 
-    /** Also ignores accents and the order of the words. */
-    static boolean sameName(String one, String other) {
-        return key(one).equals(key(other)) || words(one).equals(words(other));
-    }
-
-    private static List<String> words(String name) {
-        String decomposed = Normalizer.normalize(name.toLowerCase(Locale.ROOT), Normalizer.Form.NFKD);
+    /** Returns the words of a name in lower case. */
+    static List<String> words(String name) {
         return SEPARATORS
-                .splitAsStream(ACCENTS.matcher(decomposed).replaceAll(""))
-                .sorted()
+                .splitAsStream(name.toLowerCase(Locale.ROOT))
+                .filter(word -> !word.isEmpty())
                 .toList();
     }
 

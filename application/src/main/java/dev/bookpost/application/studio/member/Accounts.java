@@ -34,11 +34,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What members change about themselves, and operators about members. */
 public record Accounts(
-        Transactions transactions, Reminders reminders, Passwords passwords, Clock clock, BookingLifecycle lifecycle) {
+        Transactions transactions, Reminders reminders, Passwords passwords, Clock clock, BookingLifecycle lifecycle,
+        Predicate<Member> waitsForAddress) {
 
     private static final Duration UNCONFIRMED_FOR = Duration.ofDays(30);
     private static final int MOST_AT_ONCE = 500;
@@ -46,12 +49,21 @@ public record Accounts(
 
     /** Uses a lifecycle whose only listener is the reminders. */
     public Accounts(Transactions transactions, Reminders reminders, Passwords passwords, Clock clock) {
-        this(transactions, reminders, passwords, clock, new BookingLifecycle(List.of(reminders), clock));
+        this(transactions, reminders, passwords, clock, new BookingLifecycle(List.of(reminders), clock), member -> false);
     }
 
     public Member change(Member member, Profile profile) {
+        return change(member, profile, present -> {});
+    }
+
+    /** @param check is given the member under her lock, and can refuse the change */
+    public Member change(Member member, Profile profile, Consumer<Member> check) {
         profile.check().refuse();
-        return transactions.call(tx -> saveProfile(tx, lockCaller(tx, member), profile));
+        return transactions.call(tx -> {
+            Member present = lockCaller(tx, member);
+            check.accept(present);
+            return saveProfile(tx, present, profile);
+        });
     }
 
     private Member saveProfile(Transaction tx, Member locked, Profile profile) {
@@ -95,20 +107,19 @@ public record Accounts(
         transactions.run(tx -> saveProfile(tx, tx.members().lockExisting(member.id()), withoutReminders));
     }
 
-    /** Takes effect when the new address is confirmed. */
+    /** Takes effect when the new address is confirmed. A member who enters her own unconfirmed address gets a new link. */
     public void changeEmail(Member member, String email, String password) {
         EmailAddress wanted = Member.parseAddress(email).orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));
         PasswordCheck proof = prove(member, password);
         transactions.run(tx -> {
             Member current = lockProven(tx, member, proof);
-            ConfirmationLinks links = new ConfirmationLinks(tx, clock.instant());
-            boolean undoesCorrection = !current.emailConfirmed() && wanted.equals(current.email())
-                    && !wanted.equals(links.addressOf(current));
-            if (!undoesCorrection && tx.members().find(wanted).isPresent()) {
+            boolean isOwn = wanted.equals(current.email());
+            new Faults().unless(!isOwn || !current.emailConfirmed(), "email", "fault.email.own").refuse();
+            if (!isOwn && tx.members().find(wanted).isPresent()) {
                 throw new Refusal(Code.EMAIL_TAKEN);
             }
             tx.members().revokeEmailChanges(current);
-            links.send(current, wanted);
+            new ConfirmationLinks(tx, clock.instant()).send(current, wanted, waitsForAddress.test(current));
         });
     }
 

@@ -70,9 +70,18 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         transactions.run(tx -> {
             Member member = tx.members().lock(caller.id()).orElseThrow(Refusal::notFound);
             if (!member.emailConfirmed()) {
-                new ConfirmationLinks(tx, clock.instant()).send(member);
+                new ConfirmationLinks(tx, clock.instant()).send(member, approvals.waitsForAddress(member));
             }
         });
+    }
+
+    /** Does the same for someone who is not signed in. It does not tell whether anybody has this address. */
+    public void resendConfirmation(String email) {
+        EmailAddress address = Member.parseAddress(email).orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));
+        transactions.run(tx -> tx.members().find(address)
+                .flatMap(account -> tx.members().lock(account.member().id()))
+                .filter(member -> member.email().equals(address) && !member.emailConfirmed())
+                .ifPresent(member -> new ConfirmationLinks(tx, clock.instant()).send(member, approvals.waitsForAddress(member))));
     }
 
     public record Session(Member member, Token token) {}

@@ -39,7 +39,7 @@ public record Newcomers(Transactions transactions, Waitlists waitlists, Clock cl
                 .ifPresent(member -> {
                     tx.outbox().withdraw(MemberMails.WELCOME, member.id());
                     if (upcoming(tx, member).stream().noneMatch(Newcomers::isHeld)) {
-                        new ConfirmationLinks(tx, clock.instant()).send(member);
+                        new ConfirmationLinks(tx, clock.instant()).send(member, false);
                     }
                 }));
     }

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The members as staff manage them.
  *
- * <p>Member search ignores case, accents, hyphens, name order and phone formatting, and "Mueller" finds "Müller".
+ * <p>Member search ignores case, accents, hyphens, name order and phone formatting, and "Mueller" finds "Müller", as "Weiss" finds "Weiß".
  */
 @NullMarked
 public record MemberDirectory(Transactions transactions, Reminders reminders, Clock clock) {
@@ -59,10 +60,16 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
     }
     /** Edits a member. A null address stays as it is, and a blank one is removed. */
     public Member edit(Member actor, UUID id, @Nullable String email, Profile profile) {
+        return edit(actor, id, email, profile, present -> {});
+    }
+
+    /** Edits a member, unless the check refuses. It is given the member under her lock. */
+    public Member edit(Member actor, UUID id, @Nullable String email, Profile profile, Consumer<Member> check) {
         Access.toRunDesk(actor);
         profile.check().refuse();
         return transactions.call(tx -> {
             Member before = lock(tx, actor, id);
+            check.accept(before);
             Member member = profile.applyTo(before);
             Member readdressed = email == null ? member : member.withUnconfirmed(address(email, id));
             if (!readdressed.emailText().equals(before.emailText())) {

@@ -7,6 +7,7 @@ import dev.bookpost.domain.studio.notice.NotificationTopic;
 import dev.bookpost.domain.studio.refusal.Faults;
 import java.util.Collection;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,6 +20,11 @@ public record Subscriptions(Transactions transactions) {
     }
 
     public void replace(Member staff, Collection<String> names) {
+        replace(staff, names, present -> {});
+    }
+
+    /** Replaces the topics, unless the check refuses. It is given the present ones under the member's lock. */
+    public void replace(Member staff, Collection<String> names, Consumer<Set<NotificationTopic>> check) {
         Access.toRead(staff);
         Set<NotificationTopic> topics = Faults.readOne(
                 "topics",
@@ -28,6 +34,7 @@ public record Subscriptions(Transactions transactions) {
                 given -> given.stream().map(NotificationTopic::valueOf).collect(Collectors.toSet()));
         transactions.run(tx -> {
             tx.members().lockExisting(staff.id());
+            check.accept(tx.subscriptions().topicsOf(staff.id()));
             tx.subscriptions().replace(staff.id(), topics);
         });
     }

@@ -9,17 +9,26 @@ import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.pass.Pass;
 import java.time.Clock;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Makes the passes of a class that ends valid for next term's class, which has the same name. Their visits and dates stay as they are. */
 @NullMarked
 public record NextTerm(Transactions transactions, Clock clock) {
-    /** An earlier class, and how many of its passes are not valid for the later one. */
-    public record Offer(Resource earlier, int passes) {}
+    /**
+     * An earlier class, and what keeps its passes from paying for the later one.
+     *
+     * @param passes how many are not valid for the later class
+     * @param start the day of the later class's first session from today on
+     * @param endingEarly the holder of each pass that has visits left and ends before that day, whether or not it has been carried
+     */
+    public record Offer(Resource earlier, int passes, LocalDate start, List<Member> endingEarly) {}
 
     /** Returns an offer for each namesake that ends before this class does. It reads nothing if there is none. */
     public List<Offer> offers(Member reader, Resource next, List<Resource> all) {
@@ -30,9 +39,37 @@ public record NextTerm(Transactions transactions, Clock clock) {
         return earlier.isEmpty()
                 ? List.of()
                 : transactions.call(tx -> earlier.stream()
-                        .map(other -> new Offer(other, passes(tx, other, next).size()))
-                        .filter(offer -> offer.passes() > 0)
+                        .map(other -> offer(tx, other, next))
+                        .filter(offer ->
+                                offer.passes() > 0 || !offer.endingEarly().isEmpty())
                         .toList());
+    }
+
+    private Offer offer(Transaction tx, Resource earlier, Resource next) {
+        List<Pass> passes = tx.passLedger().naming(earlier.id(), today(next));
+        LocalDate start = start(next);
+        List<UUID> holders = passes.stream()
+                .filter(pass -> pass.remaining() > 0 && pass.hasEnded(start))
+                .map(Pass::memberId)
+                .toList();
+        Map<UUID, Member> members =
+                holders.isEmpty() ? Map.of() : tx.directory().byId(holders);
+        return new Offer(
+                earlier,
+                lacking(passes, next).size(),
+                start,
+                holders.stream()
+                        .flatMap(id -> Stream.ofNullable(members.get(id)))
+                        .sorted(Comparator.comparing(Member::name))
+                        .toList());
+    }
+
+    private LocalDate start(Resource next) {
+        LocalDate first = next.ownRules().days().startingFrom(today(next));
+        return first.datesUntil(first.plusWeeks(1))
+                .filter(day -> !next.ownRules().scheduledOn(day).isEmpty())
+                .findFirst()
+                .orElse(first);
     }
 
     private static boolean endsBefore(Resource earlier, Resource next) {
@@ -58,10 +95,16 @@ public record NextTerm(Transactions transactions, Clock clock) {
     }
 
     private List<Pass> passes(Transaction tx, Resource earlier, Resource next) {
-        return tx.passLedger()
-                .validOnlyFor(
-                        earlier.id(),
-                        next.id(),
-                        LocalDate.ofInstant(clock.instant(), next.ownRules().zone()));
+        return lacking(tx.passLedger().naming(earlier.id(), today(next)), next);
+    }
+
+    private static List<Pass> lacking(List<Pass> passes, Resource next) {
+        return passes.stream()
+                .filter(pass -> !pass.resourceIds().contains(next.id()))
+                .toList();
+    }
+
+    private LocalDate today(Resource next) {
+        return LocalDate.ofInstant(clock.instant(), next.ownRules().zone());
     }
 }

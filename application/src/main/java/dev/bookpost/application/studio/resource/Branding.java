@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -67,12 +68,16 @@ public record Branding(Transactions transactions, MailPreview preview) {
                 : MemberMails.sample(mail, studio, reader);
     }
 
-    /** The words of the catalogue are not kept, so that they stay those of the catalogue. */
-    public void write(Member operator, String mail, Locale locale, MailWords words) {
+    /** The words of the catalogue are not kept, so that they stay those of the catalogue. The check is given the locked studio. */
+    public void write(Member operator, String mail, Locale locale, MailWords words, Consumer<Studio> check) {
         Access.toChange(operator);
         MailWords clean = clean(mail, words);
         MailWords own = clean.equals(MailWords.usual(mail, new Texts(locale))) ? null : clean;
-        transactions.run(tx -> tx.resources().save(tx.resources().lockStudio().with(mail, locale, own)));
+        transactions.run(tx -> {
+            Studio studio = tx.resources().lockStudio();
+            check.accept(studio);
+            tx.resources().save(studio.with(mail, locale, own));
+        });
     }
 
     private static MailWords clean(String mail, MailWords typed) {
@@ -95,8 +100,9 @@ public record Branding(Transactions transactions, MailPreview preview) {
     /**
      * @param footer by language
      * @param logo a PNG file, for many mail programs show no SVG; null: it stays as it is; empty: it goes
+     * @param check is given the locked studio, and can refuse the change
      */
-    public void changeLook(Member operator, String colour, Map<String, String> footer, byte[] logo) {
+    public void changeLook(Member operator, String colour, Map<String, String> footer, byte[] logo, Consumer<Studio> check) {
         Access.toChange(operator);
         Faults faults = new Faults();
         Colour newColour = faults.read("colour", colour, null, "fault.colour", code ->
@@ -106,6 +112,7 @@ public record Branding(Transactions transactions, MailPreview preview) {
         faults.unless(!isPicture || isPng(logo) && isWithinLimits(logo), "logo", "fault.logo").refuse();
         transactions.run(tx -> {
             Studio studio = tx.resources().lockStudio();
+            check.accept(studio);
             String version = isPicture ? Integer.toHexString(Arrays.hashCode(logo))
                     : logo == null ? studio.brand().logo() : null;
             tx.resources().save(studio.with(new Brand(newColour, version, newFooter, studio.brand().words())));

@@ -36,6 +36,18 @@ public record Courses(Transactions transactions, Approvals approvals, Clock cloc
                 tx -> CourseDates.read(tx, course.resource(), course.upcomingLike(session, now), visitor, now));
     }
 
+    /** Returns the next date that a visitor lacks at each other weekly time of a course. */
+    public List<Slot> otherTimes(Course course, Slot session, Optional<Member> visitor) {
+        Instant now = clock.instant();
+        List<Slot> all = course.otherTimes(session, now, date -> false);
+        if (all.isEmpty() || visitor.isEmpty()) {
+            return all;
+        }
+        OwnCourse own = transactions.call(
+                tx -> OwnCourse.read(tx, course.resource(), visitor.get().id(), now));
+        return course.otherTimes(session, now, own::has);
+    }
+
     /** Returns the course of a booking's member, if the booking is in one. The caller has checked that its user may see the booking. */
     public Optional<OwnCourse> own(Booking booking, Resource resource) {
         return resource.isCourse()

@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -175,6 +176,11 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
 
     /** Sets the teacher of one date and emails the booked members. A blank name restores the regular teacher. */
     public void substitute(Member actor, UUID resourceId, Slot slot, String typedName) {
+        substitute(actor, resourceId, slot, typedName, present -> {});
+    }
+
+    /** Sets the substitute, unless the check refuses. It is given the session's present teacher under the resource's lock. */
+    public void substitute(Member actor, UUID resourceId, Slot slot, String typedName, Consumer<String> check) {
         Access.toRunDesk(actor);
         String name = Requirements.name(typedName);
         transactions.run(tx -> {
@@ -194,12 +200,11 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                         throw new Refusal(code);
                     });
             String teacher = name.isEmpty() ? regular : name;
-            if (tx.bookings()
-                    .sharedSchedule(slot)
-                    .teacherAt(resource, slot.start())
-                    .equalsIgnoreCase(teacher)) {
+            String present = tx.bookings().sharedSchedule(slot).teacherAt(resource, slot.start());
+            if (present.equalsIgnoreCase(teacher)) {
                 return;
             }
+            check.accept(present);
             assign(tx, resource, slot, teacher);
             tx.events().add(StudioEvent.resourceUpdated(resourceId, clock.instant()));
             for (Booking booking : lockResourceAndList(tx, resourceId, slot)) {

@@ -1,41 +1,38 @@
 package dev.bookpost.domain.outbox.bounces;
 
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/** Stores bounces. Each method runs in a transaction of its own. */
+/**
+ * Stores bounces. Each method runs in a transaction of its own, unless the repository is an open transaction's. It takes a few
+ * statements for hundreds of emails.
+ */
 @NullMarked
 public interface BounceRepository {
 
-    /** Whether an email with this code went to this recipient and has no bounce of this type yet. */
-    boolean awaits(TrackingCode code, EmailAddress recipient, BounceType type);
+    /** Returns those of the emails that are queued or in the history, and whose recipients have not been erased. */
+    Map<UUID, KnownEmail> find(Collection<UUID> emailIds);
 
-    /** Whether an email with this code went to this recipient, whatever bounces it has. */
-    default boolean matches(TrackingCode code, EmailAddress recipient) {
-        return awaits(code, recipient, BounceType.NONE); // this type is never stored
-    }
-
-    /** Returns the recipient of the email with this code. */
-    Optional<EmailAddress> recipientOf(TrackingCode code);
-
-    /** Returns the codes of the emails that were sent as one message with this code. */
-    List<TrackingCode> findCombined(TrackingCode ofMessage);
+    /** Returns the codes of the emails that were sent as one message, by the text of that message's code. */
+    Map<String, List<TrackingCode>> findCombined(Collection<String> messageCodes);
 
     /**
-     * Records a bounce, which may replace that of an earlier attempt. A hard one also suppresses the recipient.
+     * Records bounces, each of which may replace that of an earlier attempt. A hard one also suppresses the recipient.
      *
-     * @return false if the email already has a bounce of this type
+     * @param bounces at most one of each type for an email
+     * @return those that were new, and whose emails are still known
      */
-    boolean add(UUID emailId, BounceType type, @Nullable String status, BounceDetails details);
+    List<NewBounce> add(List<NewBounce> bounces);
 
-    /** Whether the email has a report of this type. */
-    boolean has(UUID emailId, BounceType type);
+    /** Takes when emails were delivered, and deletes their soft bounces from before that. Returns the emails that had one. */
+    Set<UUID> deleteSoftBefore(Map<UUID, Instant> deliveries);
 
     /** Counts the reports that are still on record, whichever process recorded them. */
     int count(BounceType type);

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -41,17 +40,26 @@ public interface DeliveryRepository {
      */
     void merge(Map<UUID, Delivery> deliveries);
 
+    /** Returns what {@link #merge} makes of a record and an addition. */
+    static Delivery merged(Delivery old, Delivery added) {
+        return new Delivery(
+                old.provider(),
+                added.providerId() == null ? old.providerId() : added.providerId(),
+                old.deliveredAt() == null ? added.deliveredAt() : old.deliveredAt(),
+                added.failure() == null ? old.failure() : added.failure());
+    }
+
     /** Returns the records of those emails that have one. */
     Map<UUID, Delivery> find(Collection<UUID> ids);
 
-    /** Returns the tracking codes of the emails whose records have this provider's id. */
-    List<TrackingCode> findCodes(String providerId);
+    /** Returns the tracking codes of the emails whose records have one of these ids from a provider, by that id. */
+    Map<String, List<TrackingCode>> findCodes(Collection<String> providerIds);
 
     /**
-     * Locks an unfinished email, even if it is leased, and waits if another transaction has locked it. The email has
+     * Locks those of the emails that are unfinished, even if they are leased, and waits if another transaction has locked one. Each has
      * empty contents, and the state {@code MailState.DEAD} if it is dead.
      */
-    Optional<Mail> lockUnfinished(UUID id);
+    List<Mail> lockUnfinished(Collection<UUID> ids);
 
     /** Replaces what this dispatcher last reported about its providers. */
     void report(UUID dispatcher, List<ProviderStatus> providers);

@@ -13,10 +13,11 @@ public interface EventParser {
     String provider();
 
     /**
-     * Returns the events of an authentic request. There are none if it is unreadable, or not about an email.
+     * Returns the events of an authentic request. There are none if it is not about an email.
      *
      * @param header looks up a request header by name, ignoring case
      * @throws NotAuthenticException if the request does not prove that it comes from this account
+     * @throws UnreadableException if it is authentic, but its JSON is broken
      * @throws IOException if that cannot be checked now, so that the provider should try again
      */
     List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
@@ -33,6 +34,22 @@ public interface EventParser {
 
         public NotAuthenticException(String message) {
             super(message);
+        }
+    }
+
+    /** An authentic request is not JSON, or breaks off. */
+    final class UnreadableException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final transient List<DeliveryEvent> readable;
+
+        /** Takes the events before the error. */
+        public UnreadableException(List<DeliveryEvent> readable) {
+            this.readable = readable;
+        }
+
+        public List<DeliveryEvent> readable() {
+            return readable;
         }
     }
 }

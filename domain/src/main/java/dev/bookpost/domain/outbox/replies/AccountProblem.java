@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 public enum AccountProblem {
     /** SendGrid: {@code 451 Authentication failed: Maximum credits exceeded} */
     NO_CREDITS(RejectionCause.QUOTA, "maximum credits exceeded"),
-    /** Brevo: {@code 525 5.7.1 Unauthorized IP address}. SendGrid: {@code 451 Authentication failed} */
+    /** Brevo: {@code 525 5.7.1 Unauthorized IP address}. SendGrid: {@code 451 Authentication failed}, which from any other host is an outage */
     IP_NOT_ALLOWED(
-            RejectionCause.AUTHENTICATION, "\\b525\\b.{0,20}unauthori[sz]ed IP|\\b451 Authentication failed(?!:)"),
+            RejectionCause.AUTHENTICATION,
+            "\\b525\\b.{0,20}unauthori[sz]ed IP|\\.sendgrid\\.net:\\d+: 451 Authentication failed(?!:)"),
     /** Mailgun: 535 or 554, {@code Your account is on probation} */
     PROBATION(RejectionCause.QUOTA, "account is on probation"),
     /** Brevo: 450 or 502, {@code Your SMTP account is not yet activated}. Mailgun: {@code 421 ... Please activate} */
@@ -50,7 +51,7 @@ public enum AccountProblem {
         this.words = Pattern.compile(words, Pattern.CASE_INSENSITIVE);
     }
 
-    /** Takes a reply, or a stored error that quotes one. */
+    /** Takes a reply, or an error that quotes one. The error of a failed login also names the server, which some wordings need. */
     public static Optional<AccountProblem> in(@Nullable String reply) {
         if (reply == null || reply.contains(QUOTES_ANOTHER_SERVER)) {
             return Optional.empty();

@@ -30,6 +30,7 @@ public interface LossRepository {
 
     /** What decides how long a dead email can be requeued. */
     record DeadEmail(
+            UUID id,
             Reason reason,
             boolean isSetAside,
             Instant diedAt,

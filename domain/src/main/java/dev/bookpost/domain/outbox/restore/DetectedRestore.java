@@ -36,7 +36,7 @@ public record DetectedRestore(@Nullable Instant enqueuedBefore) {
         if (!stillQueued.equals("0")) {
             sentences.add(
                     "Emails that may have been sent since the backup, and are still queued: " + stillQueued + ".");
-            sentences.add("Discard those that were sent before you resume sending.");
+            sentences.add("Before you resume sending, discard those that were already sent.");
         }
         sentences.add("Repeat the erasures and discards that were made after the backup.");
         return String.join(" ", sentences);

@@ -8,9 +8,11 @@ import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.actionlog.LogEntry;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
+import dev.bookpost.domain.outbox.bounces.BounceRepository;
 import dev.bookpost.domain.outbox.bounces.MailboxStatus;
 import dev.bookpost.domain.outbox.bounces.SuppressionRepository;
 import dev.bookpost.domain.outbox.capture.CaptureRepository;
+import dev.bookpost.domain.outbox.events.EventRepository;
 import dev.bookpost.domain.outbox.health.BusyRecipient;
 import dev.bookpost.domain.outbox.health.Overview;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
@@ -122,6 +124,10 @@ public interface OperatorRepository {
     // These repositories use this transaction.
 
     OriginRepository origins();
+
+    EventRepository events();
+
+    BounceRepository bounces();
 
     ProblemRepository problems();
 

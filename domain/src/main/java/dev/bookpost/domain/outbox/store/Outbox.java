@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox.store;
 
+import java.util.Map;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -36,6 +37,9 @@ public interface Outbox {
 
     /** All mails with one of these references, finished ones too, in the order of their enqueueing. */
     List<TrackedMail> about(Collection<UUID> references);
+
+    /** Returns the addresses that the emails with these references have gone to, except erased ones. */
+    Map<String, List<String>> recipientsByKind(Collection<UUID> references);
 
     /** Removes what is not sent yet, and the address from all that is finished. */
     void erase(Collection<UUID> references);

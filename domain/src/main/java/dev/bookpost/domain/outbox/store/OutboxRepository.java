@@ -1,6 +1,7 @@
 package dev.bookpost.domain.outbox.store;
 
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.events.EventRepository;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.origins.Origin;
@@ -101,4 +102,7 @@ public interface OutboxRepository {
 
     /** Returns the origins in this transaction. */
     OriginRepository origins();
+
+    /** Returns the failure events in this transaction. */
+    EventRepository events();
 }

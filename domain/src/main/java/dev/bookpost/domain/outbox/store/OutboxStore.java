@@ -110,7 +110,12 @@ public interface OutboxStore extends OutboxTransactions, OperatorTransactions {
      * Returns true only if no email is due, parked or has an expired lease. While it does, polls skip their transaction, so it
      * should be much cheaper than a claim. False is always safe.
      */
-    boolean isIdle();
+    default boolean isIdle() {
+        return idleness().isIdle();
+    }
+
+    /** Answers {@link #isIdle}, and looks for free events in the same statement. */
+    Idleness idleness();
 
     /** Returns as soon as the database has answered, and throws if it is unavailable. It is used at shutdown. */
     default void ping() {

@@ -42,6 +42,9 @@ public interface OutboxTransactions {
      */
     Optional<HeartbeatReply> renewHeartbeat(UUID dispatcher, Instant retryAt, Duration extraLifetime);
 
-    /** Is given locked emails in their new state, just before they are saved. The runtime overrides it, to keep contents. */
+    /** Is given locked emails in their new state, just before they are saved. The runtime overrides it, to keep contents and store events. */
     default void beforeSave(OutboxRepository outbox, List<Mail> emails) {}
+
+    /** Takes the place of {@link #beforeSave} for emails whose contents are not to be kept. */
+    default void beforeSaveWithoutContents(OutboxRepository outbox, List<Mail> emails) {}
 }

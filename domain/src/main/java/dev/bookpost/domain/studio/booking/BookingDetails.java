@@ -66,6 +66,11 @@ public record BookingDetails(
         return new BookingDetails(seriesId, passId, offered, attendance, movedLate, cancelledLate, true);
     }
 
+    /** Takes back the excuse, and charges this pass. */
+    public BookingDetails chargedAgain(@Nullable UUID id) {
+        return new BookingDetails(seriesId, id, offered, attendance, movedLate, cancelledLate, false);
+    }
+
     public boolean canBeWaived() {
         return !waived && (cancelledLate || attendance == Attendance.NO_SHOW);
     }

@@ -32,4 +32,7 @@ public interface DirectoryRepository {
 
     /** Returns the members who follow this one by name, or the first ones for null. */
     List<Member> after(@Nullable Member last, int limit);
+
+    /** Spells a word as the search reads it: "Łukasz" is "lukasz". A word in another script stays as it is. It reads nothing. */
+    String plainSpelling(String word);
 }

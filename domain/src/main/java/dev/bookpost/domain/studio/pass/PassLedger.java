@@ -28,8 +28,8 @@ public interface PassLedger {
     /** Writes the visits, dates and resources of a pass whose member is locked. */
     void update(Pass pass);
 
-    /** Returns the passes that name one resource but not another, except those that are revoked or ended before a day. */
-    List<Pass> validOnlyFor(UUID resourceId, UUID otherId, LocalDate today);
+    /** Returns the passes that name this resource, and have not ended. */
+    List<Pass> naming(UUID resourceId, LocalDate today);
 
     /** Returns the balances of these passes by id. */
     Map<UUID, Balance> balances(Collection<UUID> passIds, Threshold threshold);

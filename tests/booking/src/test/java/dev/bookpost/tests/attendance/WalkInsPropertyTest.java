@@ -180,6 +180,7 @@ class WalkInsPropertyTest {
         boolean fits = mark == Attendance.NO_SHOW || entry.hasSeat() || hasRoom(entry.slot);
         if (succeedsIf(fits, () -> useCases.attendance().mark(owner, entry.id, mark))) {
             entry.attendance = mark;
+            entry.excused &= mark != Attendance.PRESENT; // she came after all, and so uses a visit
         }
     }
 

@@ -53,6 +53,7 @@ class BackupTest {
                 insert into member_token (digest, member_id, purpose, about, expires_at)
                     select sha256((email || purpose)::bytea), id, purpose, email, now() + '1h'
                     from member, unnest(array['RESET', 'CONFIRM']) purpose;
+                insert into sent_form values ('form', 'answer', now() + '5 minutes');
                 create table "Their notes" as select 'not ours' as note
                 """);
         backup = directory.resolve("backup.gz");
@@ -67,8 +68,10 @@ class BackupTest {
         assertThat(restore.succeeded()).contains("paused");
         assertThat(restore.err()).contains("Their notes");
         assertThat(target.count("outbox_control where restored")).isOne();
+        assertThat(target.count("sent_form")).isZero();
         for (String table : target.tables()) {
-            if (!table.matches("flyway_.*|email_outbox|outbox_control|outbox_dispatcher|member_token|studio_event")) {
+            if (!table.matches(
+                    "flyway_.*|email_outbox|outbox_control|outbox_dispatcher|member_token|studio_event|sent_form")) {
                 assertThat(target.rows(table)).as(table).isEqualTo(source.rows(table));
             }
         }

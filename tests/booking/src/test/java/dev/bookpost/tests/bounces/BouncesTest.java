@@ -85,10 +85,15 @@ class BouncesTest {
 
     @Test
     void a_hard_bounce_suppresses_the_address_once_and_is_shown_everywhere() throws IOException {
-        String report = Reports.bounce(address, "failed", "5.1.1", headers);
+        String report = Reports.bounce(address, "failed", "5.1.1\nDiagnostic-Code: smtp; 550 User unknown", headers);
         assertThat(record(report)).isTrue();
         assertThat(isSuppressed()).isTrue();
         assertThat(emails().get(0).toString()).contains("\"SENT\"", "\"type\":\"hard\"", "5.1.1");
+        assertThat(emails().get(0).get("bounce").has("explanation")).isFalse();
+        assertThat(OPERATOR.get("/api/outbox/" + emails().at("/0/id").asText())
+                        .response()
+                        .body())
+                .contains("\"explanation\":\"550 User unknown\"");
         assertThat(member.get("/bookings/" + booking).response().body())
                 .contains("the address does not exist", "/account#part-email");
         assertThat(OPERATOR.get("/console").response().body()).contains("Latest bounces", address);

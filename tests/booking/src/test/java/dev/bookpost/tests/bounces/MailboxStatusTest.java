@@ -36,7 +36,7 @@ class MailboxStatusTest {
     }
 
     private void read(BounceSource source, MailboxStatus status) {
-        RecordBounceUseCase record = new RecordBounceUseCase(new JooqBounceRepository(transactions), address -> {});
+        RecordBounceUseCase record = new RecordBounceUseCase(new JooqBounceRepository(transactions::call));
         new ReadBouncesUseCase(source, record, status).run();
     }
 

@@ -55,7 +55,7 @@ class HttpEdgeCasesTest {
                 Refusal.class,
                 () -> STUDIO.useCases
                         .branding()
-                        .changeLook(STUDIO.operator.member(), "#000000", Map.of(), png.toByteArray()));
+                        .changeLook(STUDIO.operator.member(), "#000000", Map.of(), png.toByteArray(), studio -> {}));
         assertThat(new Texts(Locale.ENGLISH).fault(refusal.faults().get("logo")))
                 .contains("4,096");
     }

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.outbox.bounces.BounceRepository;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.contents.References;
 import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
@@ -123,15 +124,19 @@ class ErasureTest {
         String address = newEmail();
         UUID id = enqueue(address, "receipt");
         finish(id, "250 OK");
-        BounceRepository bounces = new JooqBounceRepository(new JdbcTransactions(
-                ((DataSourceConnectionProvider) STUDIO.db.configuration().connectionProvider()).dataSource(), null));
+        BounceRepository bounces =
+                new JooqBounceRepository(new JdbcTransactions(
+                        ((DataSourceConnectionProvider)
+                                        STUDIO.db.configuration().connectionProvider())
+                                .dataSource(),
+                        null)::call);
         String waiting =
                 "select 1 from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
 
-        CompletableFuture<Boolean> bounce = STUDIO.transactions.call(tx -> {
+        CompletableFuture<List<NewBounce>> bounce = STUDIO.transactions.call(tx -> {
             tx.emails().erase(new EmailAddress(address));
-            CompletableFuture<Boolean> added =
-                    CompletableFuture.supplyAsync(() -> bounces.add(id, BounceType.HARD, "5.1.1", BounceDetails.NONE));
+            CompletableFuture<List<NewBounce>> added = CompletableFuture.supplyAsync(
+                    () -> bounces.add(List.of(new NewBounce(id, BounceType.HARD, "5.1.1", BounceDetails.NONE, true))));
             Eventually.until(() -> added.isDone() || !STUDIO.column(waiting).isEmpty());
             return added;
         });

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.bookpost.application.studio.importing.ImportLine;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.http.studio.csv.CsvTable;
+import dev.bookpost.http.studio.csv.EncodedFile;
+import dev.bookpost.http.studio.csv.Encoding;
 import dev.bookpost.http.studio.csv.MemberReader;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.StudioFixture;
@@ -25,8 +27,10 @@ class CsvTest extends StudioFixture {
                 .POST(BodyPublishers.ofString(csv)));
     }
 
-    private static List<ImportLine> people(byte[] file) {
-        return new MemberReader(new CsvTable(file).withoutInferredColumns())
+    private static List<ImportLine> people(String csv, Charset savedAs) {
+        EncodedFile upload = new EncodedFile(csv.getBytes(savedAs));
+        Charset charset = upload.detect().map(Encoding::charset).orElse(savedAs); // The user is asked.
+        return new MemberReader(new CsvTable(upload.text(charset)).withoutInferredColumns())
                 .read(null).lines().stream()
                         .filter(line -> line.kind() != ImportLine.LineType.HEADING)
                         .toList();
@@ -48,7 +52,7 @@ class CsvTest extends StudioFixture {
             String csv = "Members, March||\r\n\r\n%s|E-Mail|Mobile\r\n||\r\n\"%s\"| A@Mail.Example |010-1\r\n"
                     .formatted(heading, name)
                     .replace("|", delimiter);
-            assertThat(people(csv.getBytes(Charset.forName(charset))))
+            assertThat(people(csv, Charset.forName(charset)))
                     .extracting(
                             ImportLine::number,
                             ImportLine::name,
@@ -127,7 +131,7 @@ class CsvTest extends StudioFixture {
         "'이름,성/정민,정', 정정민"
     })
     void a_surname_column_does_not_repeat_the_surname(String csv, String name) {
-        assertThat(people(csv.replace('/', '\n').getBytes(StandardCharsets.UTF_8)))
+        assertThat(people(csv.replace('/', '\n'), StandardCharsets.UTF_8))
                 .extracting(ImportLine::name)
                 .containsExactly(name);
     }

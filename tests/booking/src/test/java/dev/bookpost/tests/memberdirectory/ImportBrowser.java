@@ -1,8 +1,11 @@
 package dev.bookpost.tests.memberdirectory;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,24 +27,32 @@ public final class ImportBrowser {
     private String html;
 
     public ImportBrowser(Client client, String csv) {
+        this(client, csv, UTF_8);
+    }
+
+    ImportBrowser(Client client, String csv, Charset charset) {
         this.client = client;
         String body = "--edge\r\nContent-Disposition: form-data; name=\"file\"; filename=\"members.csv\"\r\n\r\n" + csv
                 + "\r\n--edge--\r\n";
         html = Client.send(client.request(PATH)
                         .timeout(TIMEOUT)
                         .header("Content-Type", "multipart/form-data; boundary=edge")
-                        .POST(BodyPublishers.ofString(body)))
+                        .POST(BodyPublishers.ofString(body, charset)))
                 .response()
                 .body();
     }
 
-    String text() {
+    String html() {
+        return html;
+    }
+
+    public String text() {
         return html.replaceAll("<[^>]*>", " ").replaceAll("\\s+", " ");
     }
 
-    Map<String, String> fields() {
+    public Map<String, String> fields() {
         Map<String, String> fields = new LinkedHashMap<>();
-        FIELD.matcher(html)
+        FIELD.matcher(html.replaceAll("(?s)^.*?<main|</main>.*", ""))
                 .results()
                 .forEach(field -> IntStream.of(1, 3, 5)
                         .filter(group -> field.group(group) != null)

@@ -72,11 +72,24 @@ class ImportTest extends StudioFixture {
     }
 
     @Test
-    void the_api_still_updates_an_account_without_a_password() {
-        upload("name,email,phone|Ann~,ADDRESS,010-1");
-        assertThat(upload("name,email,phone|Anne~,ADDRESS,010-2").text("updated"))
-                .isEqualTo("1");
-        assertThat(members()).containsExactly("Anne @ 010-2");
+    void the_api_adds_a_sibling_and_leaves_the_owner_of_the_address() {
+        upload("name,email,phone|Hana~,ADDRESS,010-1");
+
+        Client.Answer answer = upload("name,email,phone|Doyun~,ADDRESS,010-2");
+
+        assertThat(members()).containsExactly("Doyun 010-2", "Hana @ 010-1");
+        assertThat(answer.json().path("warnings").toString()).contains(fill("Hana~ keeps this email address"));
+    }
+
+    @Test
+    void the_api_keeps_saved_values_and_reports_those_of_the_file() {
+        upload("name,email,phone,language|Ann~,ADDRESS,010-1,en");
+
+        Client.Answer answer = upload("name,email,phone,language|Ann~,ADDRESS,010-2,ko");
+
+        assertThat(answer.text("unchanged")).isEqualTo("1");
+        assertThat(answer.json().path("warnings").toString()).contains("010-2", "한국어", "The saved value is kept");
+        assertThat(members()).containsExactly("Ann @ 010-1");
     }
 
     @Test
@@ -287,5 +300,53 @@ class ImportTest extends StudioFixture {
         assertThat(page.text()).containsOnlyOnce("Which column holds the name?").doesNotContain("enter a name");
         page.choose("column1=FIRST_NAME", "column2=LAST_NAME").save();
         assertThat(members()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Łukasz, Lukasz",
+        "Soren, Søren",
+        "Weiß, WEISS",
+        "Jürgen Müller, Juergen Mueller",
+        "Đặng, Dang",
+        "José, Jose"
+    })
+    void another_spelling_at_the_same_address_is_the_same_person(String stored, String other) {
+        upload("name,email|" + stored + "~,ADDRESS").expect(200);
+
+        Client.Answer answer = upload("name,email,visits left|" + other + "~,ADDRESS,3");
+
+        assertThat(members()).containsExactly(stored + " @");
+        assertThat(passes()).containsExactly(stored + " 3");
+        assertThat(answer.json().path("warnings").toString()).doesNotContain(other);
+    }
+
+    @Test
+    void another_spelling_is_also_the_same_relative_and_the_same_person_within_a_file() {
+        upload("name,email|Bjørn~,ADDRESS|Bjorn~,ADDRESS|Michał~,ADDRESS|Michal~,ADDRESS")
+                .expect(200);
+        upload("name,email,visits left|Michal~,ADDRESS,3").expect(200);
+
+        assertThat(members()).containsExactly("Bjørn @", "Michał");
+        assertThat(passes()).containsExactly("Michał 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Łukasz, Łucja", "Jae, Ja", "Jan, Jana", "Thúy, Thủy", "김민수, 김민서", "李伟, 李薇"})
+    void siblings_with_similar_names_stay_apart(String first, String second) {
+        upload("name,email|" + first + "~,ADDRESS").expect(200);
+        upload("name,email|" + second + "~,ADDRESS").expect(200);
+
+        assertThat(members()).containsExactlyInAnyOrder(first + " @", second);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Kim Min Ji, Kim Ji Min", "Nguyen Thúy, Nguyen Thủy"})
+    void siblings_in_one_file_keep_their_own_passes(String first, String second) {
+        upload("name,email,visits left|" + first + "~,ADDRESS,3|" + second + "~,ADDRESS,5")
+                .expect(200);
+
+        assertThat(members()).containsExactlyInAnyOrder(first + " @", second);
+        assertThat(passes()).containsExactlyInAnyOrder(first + " 3", second + " 5");
     }
 }

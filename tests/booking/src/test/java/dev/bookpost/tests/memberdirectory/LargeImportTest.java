@@ -64,7 +64,11 @@ class LargeImportTest {
             assertThat(first.text("passes")).isEqualTo("50000");
             assertThat(upload(owner, 50_000, "010").expect(200).text("unchanged"))
                     .isEqualTo("50000");
-            assertThat(upload(owner, 50_000, "011").expect(200).text("updated")).isEqualTo("50000");
+            ImportBrowser replacing = new ImportBrowser(owner, csv(50_000, "011")).choose("replace=1");
+            assertThat(replacing.text()).as(() -> contentOf(log.toFile())).contains("Changed 50,000");
+            assertThat(replacing.save().text())
+                    .as(() -> contentOf(log.toFile()))
+                    .contains("Import complete");
             assertThat(upload(owner, 50_001, "010").expect(400).json().toString())
                     .contains("at most 50,000 rows");
             assertThat(Client.send(owner.request("/api/members/export").timeout(ImportBrowser.TIMEOUT))

@@ -7,6 +7,7 @@ import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.persistence.studio.JooqDirectoryRepository;
 import dev.bookpost.tests.jdbc.Sql;
 import java.util.List;
+import java.util.Map;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class MemberSearchIndexTest {
+    private static final String ROWS_READ =
+            "select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables where relname = 'member'";
     private static final String ADD_MEMBERS = """
             insert into member (id, email, name, phone, locale, time_zone, email_confirmed, role)
             select gen_random_uuid(), i || '@mail.example', 'Zoë ' || i, '010-0000-' || i, 'en', 'UTC', true, 'MEMBER'
@@ -26,18 +29,60 @@ class MemberSearchIndexTest {
         Sql database = Sql.sampleDatabase();
         database.execute(ADD_MEMBERS);
         database.execute("vacuum analyze member");
-        String rowsRead = "select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables where relname = 'member'";
         try (var connection = DSL.using(database.url())) {
 
             connection.transaction(transaction -> {
                 for (String query : List.of("1234 zoe", "1234@mail", "0000 1234")) {
                     assertThat(search(transaction.dsl(), query)).containsExactly("Zoë 1234");
                 }
-                assertThat(transaction.dsl().fetchSingle(rowsRead).get(0, Long.class))
+                assertThat(transaction.dsl().fetchSingle(ROWS_READ).get(0, Long.class))
                         .isLessThan(100);
             });
             assertThat(search(connection, "12_4")).isEmpty();
             assertThat(search(connection, "z%4")).isEmpty();
+        }
+    }
+
+    @Test
+    void letters_without_a_removable_accent_match_their_plain_spelling_through_the_index() {
+        Sql database = Sql.sampleDatabase();
+        database.execute(ADD_MEMBERS.replace(
+                "3000", "15000")); // In a small table, a long word is found faster without the index.
+        Map<String, String> spellings = Map.of(
+                "Weiß",
+                "weiss",
+                "Søren",
+                "Soren",
+                "Łukasz",
+                "Lukasz",
+                "Kjær",
+                "KJAER",
+                "Đorđević",
+                "Dordevic",
+                "Yılmaz",
+                "Yilmaz",
+                "Þórsdóttir",
+                "Thorsdottir",
+                "Strauss",
+                "Strauß",
+                "Walesa",
+                "Wałęsa");
+        spellings
+                .keySet()
+                .forEach(name -> database.execute(ADD_MEMBERS
+                        .replace("'Zoë ' || i", "'" + name + "'")
+                        .replace("i || '@", "gen_random_uuid() || '@")
+                        .replace("3000", "1")));
+        database.execute("vacuum analyze member");
+        try (var connection = DSL.using(database.url())) {
+            connection.transaction(transaction -> {
+                spellings.forEach((name, typed) -> {
+                    assertThat(search(transaction.dsl(), typed)).containsExactly(name);
+                    assertThat(search(transaction.dsl(), name)).containsExactly(name);
+                });
+                assertThat(transaction.dsl().fetchSingle(ROWS_READ).get(0, Long.class))
+                        .isLessThan(100);
+            });
         }
     }
 

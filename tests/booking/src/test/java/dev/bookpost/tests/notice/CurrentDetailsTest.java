@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.studio.member.Role;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Eventually;
@@ -96,7 +97,7 @@ class CurrentDetailsTest extends DeskFixture {
                 .expect(200);
         UUID moved = deliver().getLast().id();
         if (hasBounced) {
-            store.bounces().add(moved, BounceType.SOFT, "4.2.2", BounceDetails.NONE);
+            store.bounces().add(List.of(new NewBounce(moved, BounceType.SOFT, "4.2.2", BounceDetails.NONE, true)));
         } else {
             correctAddress();
         }
@@ -247,7 +248,8 @@ class CurrentDetailsTest extends DeskFixture {
         assertThat(toCall()).isEmpty();
         sent.stream()
                 .filter(email -> email.reference().toString().equals(dates.getLast()))
-                .forEach(email -> store.bounces().add(email.id(), BounceType.SOFT, "4.2.2", BounceDetails.NONE));
+                .forEach(email -> store.bounces()
+                        .add(List.of(new NewBounce(email.id(), BounceType.SOFT, "4.2.2", BounceDetails.NONE, true))));
         assertThat(OWNER.get("/api/calls").json().findValuesAsText("bookingId")).containsExactly(dates.getLast());
     }
 
@@ -264,7 +266,8 @@ class CurrentDetailsTest extends DeskFixture {
         OWNER.post("/api/bookings/" + early + "/cancel", "").expect(200);
         deliver().stream()
                 .filter(email -> !email.recipient().equals(STUDIO.operator.email()))
-                .forEach(email -> store.bounces().add(email.id(), BounceType.SOFT, "4.2.2", BounceDetails.NONE));
+                .forEach(email -> store.bounces()
+                        .add(List.of(new NewBounce(email.id(), BounceType.SOFT, "4.2.2", BounceDetails.NONE, true))));
         CLOCK.now = midnight.plus(Duration.ofHours(3));
 
         assertThat(toCall()).containsExactlyInAnyOrder("WAITLIST_ENDED", "CANCELLED");

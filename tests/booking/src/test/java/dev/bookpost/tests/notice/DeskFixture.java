@@ -11,6 +11,7 @@ import dev.bookpost.application.studio.console.StudioResends;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.origins.SenderSetup;
 import dev.bookpost.domain.outbox.origins.WayOut;
 import dev.bookpost.domain.studio.member.Role;
@@ -128,7 +129,9 @@ abstract class DeskFixture {
     }
 
     void deliverAndBounce() {
-        deliver().forEach(email -> store.bounces().add(email.id(), BounceType.HARD, "5.1.1", BounceDetails.NONE));
+        deliver()
+                .forEach(email -> store.bounces()
+                        .add(List.of(new NewBounce(email.id(), BounceType.HARD, "5.1.1", BounceDetails.NONE, true))));
     }
 
     /** Returns what the button's form sends. */

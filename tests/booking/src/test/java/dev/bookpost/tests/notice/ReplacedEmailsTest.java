@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.List;
@@ -84,7 +85,7 @@ class ReplacedEmailsTest extends DeskFixture {
         UUID current = deliver().getLast().id();
         assertThat(losses()).hasSize(1);
 
-        store.bounces().add(current, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
+        store.bounces().add(List.of(new NewBounce(current, BounceType.SOFT, "5.2.2", BounceDetails.NONE, true)));
         assertThat(losses()).hasSize(2);
     }
 
@@ -95,7 +96,7 @@ class ReplacedEmailsTest extends DeskFixture {
         correctAddress();
         press(booking);
 
-        store.bounces().add(first, BounceType.SOFT, "4.4.7", BounceDetails.NONE);
+        store.bounces().add(List.of(new NewBounce(first, BounceType.SOFT, "4.4.7", BounceDetails.NONE, true)));
 
         assertThat(losses()).isEmpty();
     }

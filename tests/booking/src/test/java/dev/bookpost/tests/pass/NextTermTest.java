@@ -87,12 +87,29 @@ class NextTermTest extends ClockFixture {
                         DESK.submit(settings + "/passes", "from=" + old),
                         DESK.submit(settings + "/passes", "from=" + old)))
                 .allSatisfy(page -> assertThat(page)
-                        .contains("The passes are valid for this class too")
+                        .contains("This class was added to the passes")
                         .doesNotContain("not for this class"));
         assertThat(validFor(cleo)).containsExactly(old.toString(), next.toString());
         assertThat(validFor(expired)).containsExactly(old.toString());
         assertThat(validFor(other)).containsExactly(massage.toString());
         assertThat(validFor(ann)).isEmpty();
+        book(cleo, next, 66 + 2 * WEEK);
+    }
+
+    @Test
+    void the_offer_and_its_result_name_the_passes_that_end_before_the_class_starts() {
+        Person cleo = withPassFor("Cleo", old, ", 'validUntil': '2027-03-16'");
+        withPassFor("Dan", old, ", 'validUntil': '2027-03-17'");
+        String settings = "/studio/resources/" + next;
+
+        assertThat(List.of(DESK.page(settings), DESK.submit(settings + "/passes", "from=" + old)))
+                .allSatisfy(page -> assertThat(page)
+                        .contains("1 pass ends before this class starts on Wednesday 17 March", "later last day")
+                        .contains("/studio/members/" + cleo.member().id())
+                        .doesNotContain(">Dan<", "are valid for this class"));
+
+        STUDIO.db.execute("update member_pass set valid_until = '2027-04-30'");
+        assertThat(DESK.page(settings)).doesNotContain("before this class starts");
         book(cleo, next, 66 + 2 * WEEK);
     }
 }

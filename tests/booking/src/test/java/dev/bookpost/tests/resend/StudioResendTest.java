@@ -17,6 +17,7 @@ import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.origins.SenderSetup;
 import dev.bookpost.domain.outbox.origins.WayOut;
 import dev.bookpost.domain.studio.member.Role;
@@ -114,7 +115,9 @@ class StudioResendTest {
 
     private UUID deliverAndBounce(BounceType type) {
         UUID id = deliver().getLast().id();
-        store.bounces().add(id, type, type == BounceType.HARD ? "5.1.1" : "5.7.26", BounceDetails.NONE);
+        store.bounces()
+                .add(List.of(new NewBounce(
+                        id, type, type == BounceType.HARD ? "5.1.1" : "5.7.26", BounceDetails.NONE, true)));
         return id;
     }
 

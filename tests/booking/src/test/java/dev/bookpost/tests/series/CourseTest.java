@@ -220,10 +220,12 @@ class CourseTest extends ClockFixture {
                         .booking()
                         .id() + "/cancel");
         assertThat(booked(ann)).isEqualTo(dates(1, 2, 3, 5, 6));
-        assertThat(List.of(ann.submit(path, "following=1"), ann.submit(path, "following=1")))
-                .allSatisfy(answer -> assertThat(answer)
-                        .contains("You cancelled this booking")
-                        .doesNotContain("role=\"alert\""));
+        assertThat(ann.submit(path, "following=1"))
+                .contains("4 dates were cancelled")
+                .doesNotContain("role=\"alert\"");
+        assertThat(ann.submit(path, "following=1"))
+                .contains("You cancelled this booking")
+                .doesNotContain("role=\"alert\"");
         assertThat(booked(ann)).isEqualTo(dates(1));
         // The desk's date and the waitlist's came with invitations of their own, which only an email of their own
         // removes.
@@ -443,5 +445,20 @@ class CourseTest extends ClockFixture {
         assertThat(text(ann.page(path))).contains("6 weeks use 6 visits");
         assertThat(text(ann.submit(path, "weeks=3"))).contains("3 weeks use 3 visits");
         assertThat(text(ann.submit(path, "weeks=20"))).contains("6 weeks use 6 visits");
+    }
+
+    @Test
+    void leaving_the_course_asks_about_all_her_dates_and_says_how_many_were_cancelled() {
+        String path = bookInEveryWay();
+        String leave = ann.page(path).replaceFirst("(?s).*href=\"([^\"]*)\">Leave the course.*", "$1");
+
+        assertThat(ann.page(leave))
+                .contains("Leave the course?", "cancels 6 dates: Tue 9 Mar, Tue 16 Mar")
+                .doesNotContain("Cancel this booking?", "type=\"checkbox\"");
+        assertThat(DESK.page(leave)).contains("Cancel the course for Ann?");
+        assertThat(DESK.submit(path + "/cancel", "following=1")).contains("5 dates were cancelled");
+        press(ann, 2, ann.page(form(2)));
+        assertThat(ann.submit(leave, "following=1")).contains("6 dates were cancelled");
+        assertThat(booked(ann)).isEmpty();
     }
 }

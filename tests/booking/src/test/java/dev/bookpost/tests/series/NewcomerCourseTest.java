@@ -8,6 +8,7 @@ import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.QueuedEmails;
 import dev.bookpost.tests.booking.TestStudio;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -144,5 +145,52 @@ class NewcomerCourseTest {
         STUDIO.transactions.run(STUDIO.useCases.approvals()::expireHolds);
         assertThat(browser.send("/confirm?token=" + token)).contains("expired", "/book?start=");
         assertThat(bookings()).containsExactly("03-09 FAILED Left-handed");
+    }
+
+    @Test
+    void no_page_or_email_calls_a_course_a_weekly_booking() {
+        Client owner = STUDIO.operator.client();
+        owner.send("PATCH", "/api/resources/" + course, "{'approval': 'manual'}")
+                .expect(200);
+        signUp(browser, courseButton());
+        List<String> texts = new ArrayList<>(List.of(confirm()));
+        String booking = browser.path().replaceFirst("\\?.*", "");
+        texts.add(STUDIO.operator.page(booking));
+        texts.add(STUDIO.operator.page("/studio/day"));
+        owner.post("/api" + booking + "/reject", "{'reason': 'Full'}").expect(200);
+
+        String member =
+                STUDIO.column("select id from member where email = ?", email).getFirst();
+        texts.add(STUDIO.operator.page("/studio/members/" + member));
+        texts.add(browser.open(booking));
+        emails().forEach(sent -> texts.add(sent.getSubject() + sent.getPlainText()));
+
+        assertThat(texts).noneMatch(text -> text.matches("(?is).*weekly( booking| dates|:).*"));
+        assertThat(emails().getLast().getSubject()).startsWith("Dates not booked");
+    }
+
+    @Test
+    void no_page_or_email_takes_one_weekly_time_for_the_whole_course() {
+        STUDIO.operator
+                .client()
+                .send("PATCH", "/api/resources/" + course, "{'hours': {'tue': '18:00-19:00', 'thu': '16:00-17:00'}}")
+                .expect(200);
+        String thursday = "/resources/" + course + "/book?minutes=60&start=" + TestStudio.at(FIRST + 46);
+        signUp(browser, courseButton());
+        String booking = browser.path();
+        assertThat(emails().getLast().getPlainText())
+                .contains("dates on Tuesday 18:00", "also meets on Thursday 16:00")
+                .doesNotContain("whole course");
+        assertThat(browser.open(thursday)).doesNotContain("also book the dates that are available");
+
+        assertThat(confirm()).contains("book separately");
+        assertThat(emails().getLast().getPlainText()).contains("also meets on Thursday 16:00");
+
+        browser.send(thursday, "course=2027-03-11,2027-03-18,2027-03-25,2027-04-01");
+        assertThat(browser.open(booking)).contains("start=2027-04-08T16:00");
+        browser.send(thursday, "course=2027-04-08");
+        assertThat(emails().getLast().getPlainText()).doesNotContain("also meets", "Not booked");
+        assertThat(List.of(browser.open(booking), browser.open(form)))
+                .allSatisfy(page -> assertThat(page).doesNotContain("book separately", "The rest of this course"));
     }
 }

@@ -6,6 +6,7 @@ import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.StudioFixture;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,5 +57,20 @@ class ClassSettingsTest extends StudioFixture {
                     .as(path)
                     .doesNotContainIgnoringCase("resource");
         }
+    }
+
+    @Test
+    void setup_warns_if_a_session_ends_earlier_than_was_typed() {
+        List<String> form = List.of("name=Early bird", "capacity=8", "lengths=60", "hours.mon=18:00-19:30");
+        String count = "select count(*) from resource";
+        List<String> before = STUDIO.column(count);
+
+        String warned = STUDIO.operator.submit("/setup/resource", form.toArray(String[]::new));
+
+        assertThat(warned).contains("Check before you save", "ends at 19:00, not at 19:30", "Early bird");
+        assertThat(STUDIO.column(count)).isEqualTo(before);
+        String[] accepted = Stream.concat(form.stream(), Stream.of("accepted=" + Browser.valueOf("accepted", warned)))
+                .toArray(String[]::new);
+        assertThat(STUDIO.operator.submit("/setup/resource", accepted)).contains("Step 4 of 4");
     }
 }

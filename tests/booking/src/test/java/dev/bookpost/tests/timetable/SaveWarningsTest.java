@@ -100,4 +100,24 @@ class SaveWarningsTest extends ClockFixture {
     void a_new_class_whose_typed_end_is_not_its_real_end() {
         assertThat(warningOf(NEW, "hours.sat=14:00-15:30")).contains("Saturday 14:00 ends at 15:00, not at 15:30");
     }
+
+    private static final String COURSE = "course=true&firstDay=2027-03-08&lastDay=2027-04-18&";
+
+    @Test
+    void a_new_course_that_still_has_the_opening_hours_of_the_example() {
+        assertThat(warningOf(NEW, COURSE + "hours.mon=09:00-18:00&hours.tue=18:00-19:00"))
+                .contains("This course has 60 dates, 10 a week", "Monday 09:00–18:00, Tuesday 18:00–19:00");
+    }
+
+    @Test
+    void a_class_that_becomes_a_course_on_most_days() {
+        String hours = "hours.mon=9:00-10:00&hours.tue=9:00-10:00&hours.wed=9:00-10:00&hours.thu=9:00-10:00";
+        assertThat(warningOf("/studio/resources/" + pilates, COURSE + hours)).contains("24 dates, 4 a week");
+    }
+
+    @Test
+    void a_course_on_two_days_is_saved_at_once() {
+        assertThat(save(NEW, COURSE + "hours.tue=18:00-19:00&hours.thu=16:00-17:00"))
+                .contains("Saved.");
+    }
 }

@@ -49,6 +49,7 @@ class SnippetsTest {
             jakarta.servlet.http.HttpServletRequest request; jakarta.servlet.http.HttpServletResponse response;
             String address, body, code, user, password; UUID id;
             OutgoingEmail email; jakarta.persistence.EntityManager entityManager; org.jooq.DSLContext dsl; org.slf4j.Logger log;
+            MailOutboxBuilder builder; interface Orders { void markDeliveryFailed(String id, String why); } Orders orders;
             record MailSettings(String host, int port, String user, String password) {}
             interface MailSettingsRepository { Optional<MailSettings> findCurrent(); }
             record SignedUp(String address) {} MimeMessagePreparator welcomeMessage(String address) { return null; }

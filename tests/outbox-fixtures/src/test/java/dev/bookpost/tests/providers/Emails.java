@@ -73,6 +73,7 @@ public final class Emails {
                 null,
                 List.of(),
                 UUID.randomUUID(),
+                null,
                 null);
     }
 
@@ -93,6 +94,7 @@ public final class Emails {
                 null,
                 List.of(),
                 mail.trackingId(),
+                null,
                 null);
     }
 

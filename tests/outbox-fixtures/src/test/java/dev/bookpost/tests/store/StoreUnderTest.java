@@ -207,6 +207,7 @@ public final class StoreUnderTest implements AutoCloseable {
                         ".outbox_dispatcher",
                         ".outbox_provider",
                         ".outbox_origin",
+                        ".outbox_event",
                         ".outbox_act",
                         ".outbox_alert")
                 : List.of(
@@ -224,6 +225,7 @@ public final class StoreUnderTest implements AutoCloseable {
                         "_act",
                         "_delivery",
                         "_origin",
+                        "_event",
                         "_provider");
         tables.forEach(table -> Jdbc.query(pool, "delete from bookpost" + table));
         StoreActions.setPaused(store, false);
@@ -476,5 +478,22 @@ public final class StoreUnderTest implements AutoCloseable {
     @Override
     public void close() {
         pool.close();
+    }
+
+    public long events() {
+        return Jdbc.count(pool, eventTable());
+    }
+
+    /** Moves the times of the stored events into the past. */
+    public void ageEvents(Duration time) {
+        String earlier = " - " + (isPostgres ? "interval '" + time + "'" : TimeUnit.MICROSECONDS.convert(time));
+        Jdbc.query(
+                pool,
+                "update " + eventTable() + " set free_at = free_at" + earlier + ", failing_since = failing_since"
+                        + earlier);
+    }
+
+    private String eventTable() {
+        return isPostgres ? "bookpost.outbox_event" : "bookpost_event";
     }
 }

@@ -8,6 +8,7 @@ import dev.bookpost.application.outbox.dispatch.DispatchObserver;
 import dev.bookpost.application.outbox.dispatch.DispatcherSettings;
 import dev.bookpost.application.outbox.dispatch.Providers;
 import dev.bookpost.application.outbox.dispatch.SendDueUseCase;
+import dev.bookpost.application.outbox.events.FailureEvents;
 import dev.bookpost.application.outbox.resend.ContentKeeper;
 import dev.bookpost.application.outbox.runtime.DispatchTransactions;
 import dev.bookpost.application.outbox.runtime.OutboxOptions;
@@ -155,7 +156,10 @@ class RunawayLoopTest extends StoreFixture {
     private void sendDue(RecipientLimit limit, Providers role, FloodAlert alert) {
         new SendDueUseCase(
                         new DispatchTransactions(
-                                database.store, limit, new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime)),
+                                database.store,
+                                limit,
+                                new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime),
+                                FailureEvents.NONE),
                         OutboxOptions.DEFAULT.rules(),
                         DispatcherSettings.DEFAULT,
                         new WrittenEmails(mail -> alert.onWritten(), new DispatchObserver() {}))

@@ -9,6 +9,7 @@ import dev.bookpost.application.outbox.dispatch.TestAlerts;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
@@ -114,7 +115,7 @@ class OlderDriverTest {
     void a_bounce_is_reported_and_its_email_can_be_resent() throws SQLException {
         outbox = builder().keepContents(Duration.ofDays(1)).build();
         UUID id = send(ANN);
-        database.store.bounces().add(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE);
+        database.store.bounces().add(List.of(new NewBounce(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE, true)));
 
         TestAlerts.of(new JooqOutboxStore(pool, "bookpost"), alerts::add, InstantSource.system())
                 .checkAtExit();

@@ -130,9 +130,10 @@ public abstract class DeliveryContract {
                 endedByEvents.addAll(mails);
             }
         };
-        RecordBounceUseCase bounces = new RecordBounceUseCase(store().bounces(), address -> {});
+        RecordBounceUseCase bounces = new RecordBounceUseCase(store().bounces());
         return new RecordEventUseCase(store(), store(), rules, bounces, listener, delivered::add, clock)
-                .record("resend", event);
+                .record("resend", List.of(event))
+                .isEmpty();
     }
 
     @Test

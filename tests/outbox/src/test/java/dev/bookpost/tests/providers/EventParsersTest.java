@@ -285,17 +285,23 @@ class EventParsersTest {
 
     @ParameterizedTest
     @MethodSource(EventSource.ALL)
-    void an_authentic_but_malformed_event_throws_nothing(String provider) throws Exception {
+    void an_authentic_but_malformed_event_is_left_out(String provider) throws Exception {
         use(provider);
+        for (String text : List.of("null", "[]", "7")) {
+            assertThat(parse(text)).isEmpty();
+        }
         for (String text : List.of(
-                "",
-                "null",
-                "[]",
-                "7",
                 "Successfully validated SNS topic",
                 "[".repeat(5000),
                 json(Event.DELIVERED).substring(0, 40))) {
-            assertThat(parse(text)).isEmpty();
+            if (provider.equals("ses")) { // the request itself is intact, and SES does publish that sentence
+                assertThat(parse(text)).isEmpty();
+            } else {
+                assertThatThrownBy(() -> parse(text))
+                        .isInstanceOfSatisfying(
+                                EventParser.UnreadableException.class,
+                                broken -> assertThat(broken.readable()).isEmpty());
+            }
         }
         for (String value : List.of("null", "7", "{}", "[[]]", "\"\\u0000\"", "\"+999999-01-01T00:00:00Z\"")) {
             String event = json(Event.HARD_BOUNCE);

@@ -145,7 +145,10 @@ class SmtpProviderEventsTest {
 
         assertThat(parser.parse(request::header, (batch + "]").getBytes(StandardCharsets.ISO_8859_1)))
                 .hasSize(3);
-        assertThat(parse(request.withBody("\uFEFF" + batch + ",{\"event\":"))).hasSize(3);
+        assertThatThrownBy(() -> parse(request.withBody("\uFEFF" + batch + ",{\"event\":")))
+                .isInstanceOfSatisfying(
+                        EventParser.UnreadableException.class,
+                        broken -> assertThat(broken.readable()).hasSize(3));
         assertThat(parse(request.withBody(good))).hasSize(1);
     }
 
@@ -201,6 +204,8 @@ class SmtpProviderEventsTest {
                 read += parse(request).size();
             } catch (NotAuthenticException refused) {
                 assertThat(refused).hasMessageNotContaining(Emails.ANN);
+            } catch (EventParser.UnreadableException broken) {
+                read += broken.readable().size();
             } catch (RuntimeException e) {
                 throw new AssertionError("Seed " + seed + ": " + request.body(), e);
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.dispatch.ClaimEmailsUseCase;
 import dev.bookpost.application.outbox.dispatch.DispatchObserver;
 import dev.bookpost.application.outbox.dispatch.TestDispatch;
+import dev.bookpost.application.outbox.events.FailureEvents;
 import dev.bookpost.application.outbox.operations.DeadBatches;
 import dev.bookpost.application.outbox.operations.Operations;
 import dev.bookpost.application.outbox.operations.Operator;
@@ -148,7 +149,8 @@ public abstract class FloodContract extends PageTextsContract {
         OutboxTransactions limited = new DispatchTransactions(
                 database.store,
                 RecipientLimit.NONE.withMax(3),
-                new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime));
+                new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime),
+                FailureEvents.NONE);
         ClaimEmailsUseCase claim = new ClaimEmailsUseCase(
                 limited, ClaimSource.QUEUE, OutboxOptions.DEFAULT.rules(), new DispatchObserver() {});
 
@@ -208,7 +210,8 @@ public abstract class FloodContract extends PageTextsContract {
         OutboxTransactions limited = new DispatchTransactions(
                 database.store,
                 RecipientLimit.NONE.withMax(3),
-                new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime));
+                new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime),
+                FailureEvents.NONE);
         limited.call(tx -> limited.screen(tx, tx.lockDue(20)));
         loop.forEach(id -> end(id, OutboxContract.ended(end, null), null));
 

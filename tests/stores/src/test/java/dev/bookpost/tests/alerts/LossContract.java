@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.rules.MailRules;
 import dev.bookpost.domain.outbox.store.WaitRepository;
@@ -84,7 +85,8 @@ public abstract class LossContract extends StoreFixture {
     }
 
     private void bounce(List<UUID> ids, BounceType type, String status) {
-        ids.forEach(id -> database.store.bounces().add(id, type, status, BounceDetails.NONE));
+        ids.forEach(
+                id -> database.store.bounces().add(List.of(new NewBounce(id, type, status, BounceDetails.NONE, true))));
     }
 
     @Test

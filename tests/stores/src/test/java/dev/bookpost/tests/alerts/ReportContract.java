@@ -91,8 +91,8 @@ public abstract class ReportContract extends SubjectSearchContract {
     private void makeDue(UUID id) {
         database.store.call(tx -> {
             tx.deliveries()
-                    .lockUnfinished(id)
-                    .ifPresent(mail -> tx.save(List.of(mail.with(mail.progress().waitingFor(Duration.ZERO)))));
+                    .lockUnfinished(List.of(id))
+                    .forEach(mail -> tx.save(List.of(mail.with(mail.progress().waitingFor(Duration.ZERO)))));
             return id;
         });
     }

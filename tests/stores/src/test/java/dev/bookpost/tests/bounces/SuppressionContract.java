@@ -9,9 +9,13 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.outbox.bounces.BounceRepository;
+import dev.bookpost.domain.outbox.bounces.KnownEmail;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.tests.operations.ErasureContract;
 import dev.bookpost.tests.outbox.OutboxContract;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,16 +32,16 @@ public abstract class SuppressionContract extends ErasureContract {
         BounceRepository bounces = database.store.bounces();
         EmailAddress ann = new EmailAddress(ANN);
 
-        assertThat(bounces.matches(new TrackingCode(id, UUID.randomUUID()), ann))
-                .isFalse();
-        assertThat(bounces.awaits(code, ann, BounceType.HARD)).isTrue();
-        assertThat(bounces.add(id, BounceType.HARD, "5.1.1", BounceDetails.NONE))
-                .isTrue();
-        assertThat(bounces.add(id, BounceType.HARD, "5.1.1", BounceDetails.NONE))
-                .isFalse();
-        assertThat(bounces.add(id, BounceType.SOFT, null, BounceDetails.NONE)).isTrue();
+        assertThat(bounces.find(List.of(id, UUID.randomUUID())).values())
+                .containsExactly(new KnownEmail(code, ann, false, Set.of()));
+        assertThat(bounces.add(List.of(new NewBounce(id, BounceType.HARD, "5.1.1", BounceDetails.NONE, true))))
+                .hasSize(1);
+        assertThat(bounces.add(List.of(new NewBounce(id, BounceType.HARD, "5.1.1", BounceDetails.NONE, true))))
+                .isEmpty();
+        assertThat(bounces.add(List.of(new NewBounce(id, BounceType.SOFT, null, BounceDetails.NONE, true))))
+                .hasSize(1);
 
-        assertThat(bounces.awaits(code, ann, BounceType.HARD)).isFalse();
+        assertThat(bounces.find(List.of(id)).get(id).recorded()).containsOnly(BounceType.HARD, BounceType.SOFT);
         assertThat(bounces.count(BounceType.HARD)).isEqualTo(1);
         assertThat(status(id).bounce().status()).isEqualTo("5.1.1");
         UUID next = commit(welcome(ANN));
@@ -62,7 +66,9 @@ public abstract class SuppressionContract extends ErasureContract {
     void stronger_evidence_suppresses_an_address_whatever_was_refused_before_or_after(String evidence) {
         UUID first = dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
         if (evidence.equals("bounce")) {
-            database.store.bounces().add(first, BounceType.HARD, "5.1.1", BounceDetails.NONE);
+            database.store
+                    .bounces()
+                    .add(List.of(new NewBounce(first, BounceType.HARD, "5.1.1", BounceDetails.NONE, true)));
         } else {
             dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, new Reply(422, "Inactive recipient"));
         }

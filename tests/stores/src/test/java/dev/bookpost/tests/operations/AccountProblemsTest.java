@@ -78,7 +78,6 @@ class AccountProblemsTest extends StoreFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             AUTH | 451 Authentication failed: Maximum credits exceeded | has no credits left | plan
-            AUTH | 451 Authentication failed | does not allow this server’s IP address | allowed addresses
             AUTH | 535 5.7.139 Authentication unsuccessful, basic authentication is disabled. | no longer accept | OAuth
             AUTH | 525 5.7.1 Unauthorized IP address | does not allow this server’s IP address | allowed addresses
             AUTH | 535 Your account is on probation and domains are limited to 100 messages / hour | on probation | hourly limit
@@ -99,7 +98,12 @@ class AccountProblemsTest extends StoreFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"435 Unable to authenticate at present", "451 Authentication failed: Try again later"})
+    @ValueSource(
+            strings = {
+                "435 Unable to authenticate at present",
+                "451 Authentication failed",
+                "451 Authentication failed: Try again later"
+            })
     void another_servers_passing_trouble_blames_neither_the_key_nor_the_ip_address(String reply) throws IOException {
         assertThat(whatTheOperatorIsTold("AUTH", reply).subList(0, 2))
                 .allSatisfy(text -> assertThat(text).contains("unreachable").doesNotContain("IP address"));

@@ -2,6 +2,7 @@ package dev.bookpost.tests.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.outbox.alerts.WebhookEvidence;
 import dev.bookpost.application.outbox.console.BounceSources;
 import dev.bookpost.domain.outbox.providers.Provider;
 import dev.bookpost.outbox.MailOutboxBuilder;
@@ -15,6 +16,7 @@ import dev.bookpost.tests.store.StoreFixture;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -138,8 +140,8 @@ class BounceCausesTest extends StoreFixture {
     })
     void only_a_source_that_the_primary_uses_counts(
             Provider primary, String webhook, boolean hasMailbox, boolean sees) {
-        assertThat(new BounceSources(
-                                Optional.ofNullable(primary), webhook == null ? Set.of() : Set.of(webhook), hasMailbox)
+        List<WebhookEvidence> evidence = WebhookEvidence.ofAll(Map.of("webhook:" + webhook + ":received", 1L));
+        assertThat(new BounceSources(Optional.ofNullable(primary), Set.of(), hasMailbox, evidence)
                         .areEnoughForPrimary(false))
                 .isEqualTo(sees);
     }

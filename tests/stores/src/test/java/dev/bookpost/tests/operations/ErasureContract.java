@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.persistence.outbox.sql.KeyRanges;
 import dev.bookpost.tests.store.StoreFixture;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,7 @@ public abstract class ErasureContract extends StoreFixture {
         UUID named = commit(welcome(ANN).dedupKey("welcome:" + ANN));
         UUID similar = commit(welcome("mary.ann@mail.example").reference("mary.ann@mail.example"));
         outbox.sendDue();
-        database.store.bounces().add(sent, BounceType.HARD, null, BounceDetails.NONE);
+        database.store.bounces().add(List.of(new NewBounce(sent, BounceType.HARD, null, BounceDetails.NONE, true)));
         UUID about = dead(
                 welcome("staff@shop.example").reference("signup:" + ANN).group(ANN),
                 Reason.REFUSED,

@@ -6,6 +6,7 @@ import dev.bookpost.application.outbox.dispatch.TestAlerts;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -170,7 +172,8 @@ abstract class ExplanationContract extends StoreFixture {
 
         database.store
                 .bounces()
-                .add(id, BounceType.SOFT, "5.2.2", BounceDetails.of(ANN + " is over quota", false, false));
+                .add(List.of(new NewBounce(
+                        id, BounceType.SOFT, "5.2.2", BounceDetails.of(ANN + " is over quota", false, false), true)));
 
         assertThat(database.dump()).doesNotContain(ANN);
     }

@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.outbox.OutboxContract;
@@ -60,7 +61,7 @@ public abstract class IncidentContract extends StoreFixture {
     private UUID bounced(String address, BounceType type) {
         UUID id = commit(welcome(address));
         outbox.sendDue();
-        database.store.bounces().add(id, type, null, BounceDetails.NONE);
+        database.store.bounces().add(List.of(new NewBounce(id, type, null, BounceDetails.NONE, true)));
         return id;
     }
 
@@ -69,7 +70,12 @@ public abstract class IncidentContract extends StoreFixture {
         refusedAndExpired(ANN);
         database.store
                 .bounces()
-                .add(refusedAndExpired("bounced@mail.example"), BounceType.HARD, "5.1.1", BounceDetails.NONE);
+                .add(List.of(new NewBounce(
+                        refusedAndExpired("bounced@mail.example"),
+                        BounceType.HARD,
+                        "5.1.1",
+                        BounceDetails.NONE,
+                        true)));
         dead(welcome("replaced@mail.example").group("order"), Reason.NO_SUCH_ADDRESS, UNKNOWN);
         commit(welcome("replaced@mail.example").group("order"));
         dead(welcome("other@mail.example").kind("other"), Reason.NO_SUCH_ADDRESS, UNKNOWN);

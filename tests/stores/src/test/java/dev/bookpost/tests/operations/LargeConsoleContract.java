@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.health.Losses;
 import dev.bookpost.domain.outbox.health.ProblemRepository;
 import dev.bookpost.domain.outbox.health.UndeliveredEmail;
@@ -35,7 +36,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -111,6 +115,33 @@ public abstract class LargeConsoleContract extends StoreFixture {
     }
 
     @Test
+    void an_export_reads_in_proportion_to_its_emails_and_a_list_only_its_page() {
+        ProviderTables tables = new ProviderTables(database);
+        Map<String, Long> few = rowsRead(tables, 0, 1);
+        Map<String, Long> many = rowsRead(tables, 1, 9);
+        tables.empty();
+
+        System.out.printf("Rows read among 10,000 emails %s, among 90,000 %s%n", few, many);
+        assertThat(many)
+                .allSatisfy((page, read) ->
+                        assertThat(read).as(page).isLessThan(few.get(page) * (page.equals("/export") ? 11 : 2)));
+    }
+
+    /** Adds these batches of sent emails first. */
+    private Map<String, Long> rowsRead(ProviderTables tables, int from, int to) {
+        IntStream.range(from, to).forEach(batch -> database.addOld(batch, MailState.SENT));
+        tables.fill();
+        ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(
+                builderFor(counting(database.store, tables::rowsRead)).build()));
+        return Stream.of("/export", "/suppressions", "/suppressions?q=old", "/mails")
+                .collect(Collectors.toMap(page -> page, page -> {
+                    reads.set(0);
+                    console.page(page);
+                    return reads.get();
+                }));
+    }
+
+    @Test
     void a_search_for_a_type_covers_a_long_queue_in_parts() {
         UUID id = commit(welcome(ANN).kind("code"));
         add(0, 5);
@@ -122,7 +153,9 @@ public abstract class LargeConsoleContract extends StoreFixture {
 
     @Test
     void the_search_for_bounces_skips_a_limited_number_of_complaints() {
-        database.store.bounces().add(commit(welcome(ANN)), BounceType.SOFT, "5.7.26", BounceDetails.NONE);
+        database.store
+                .bounces()
+                .add(List.of(new NewBounce(commit(welcome(ANN)), BounceType.SOFT, "5.7.26", BounceDetails.NONE, true)));
         database.passTime(Duration.ofMinutes(1));
         Supplier<List<UndeliveredEmail>> found = () -> database.store.readProblems(
                 problems -> problems.undeliveredAfter(Instant.EPOCH).emails());
@@ -207,7 +240,9 @@ public abstract class LargeConsoleContract extends StoreFixture {
         UUID copy = outbox.resend(id).id();
         outbox.sendDue();
         List.of(id, copy)
-                .forEach(each -> database.store.bounces().add(each, BounceType.SOFT, "5.7.26", BounceDetails.NONE));
+                .forEach(each -> database.store
+                        .bounces()
+                        .add(List.of(new NewBounce(each, BounceType.SOFT, "5.7.26", BounceDetails.NONE, true))));
         return id;
     }
 
@@ -305,17 +340,21 @@ public abstract class LargeConsoleContract extends StoreFixture {
         return byPage;
     }
 
-    @SuppressWarnings("unchecked") // The argument of manage.
     private OutboxStore counting(OutboxStore store) {
+        return counting(store, database::reads);
+    }
+
+    @SuppressWarnings("unchecked") // The argument of manage.
+    private OutboxStore counting(OutboxStore store, ToLongFunction<Object> counter) {
         return (OutboxStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {OutboxStore.class}, (proxy, method, arguments) -> {
                     if (!method.getName().equals("manage")) {
                         return method.invoke(store, arguments);
                     }
                     return store.manage(repository -> {
-                        long before = database.reads(repository);
+                        long before = counter.applyAsLong(repository);
                         Object result = ((Function<OperatorRepository, Object>) arguments[0]).apply(repository);
-                        reads.addAndGet(database.reads(repository) - before);
+                        reads.addAndGet(counter.applyAsLong(repository) - before);
                         return result;
                     });
                 });

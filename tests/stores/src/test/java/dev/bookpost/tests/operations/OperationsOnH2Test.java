@@ -35,6 +35,24 @@ class OperationsOnH2Test {
     }
 
     @Nested
+    @Tag("slow")
+    class WebhookBatches extends WebhookBatchContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    @Tag("slow")
+    class WebhookEvidence extends WebhookEvidenceContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
     class Losses extends LossContract {
         @Override
         protected String createDatabase() {
@@ -61,6 +79,14 @@ class OperationsOnH2Test {
     @Nested
     @Tag("slow")
     class Console extends ConsoleContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class CurrentConsole extends CurrentConsoleContract {
         @Override
         protected String createDatabase() {
             return H2Database.inMemory();

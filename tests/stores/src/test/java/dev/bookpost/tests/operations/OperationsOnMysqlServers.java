@@ -45,6 +45,22 @@ abstract class OperationsOnMysqlServers {
     }
 
     @Nested
+    class WebhookBatches extends WebhookBatchContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class WebhookEvidence extends WebhookEvidenceContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Losses extends LossContract {
         @Override
         protected String createDatabase() {
@@ -70,6 +86,14 @@ abstract class OperationsOnMysqlServers {
 
     @Nested
     class Console extends ConsoleContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class CurrentConsole extends CurrentConsoleContract {
         @Override
         protected String createDatabase() {
             return server().createDatabase();

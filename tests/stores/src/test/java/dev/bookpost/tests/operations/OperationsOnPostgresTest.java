@@ -44,6 +44,24 @@ class OperationsOnPostgresTest {
     }
 
     @Nested
+    @Tag("slow")
+    class WebhookBatches extends WebhookBatchContract {
+        @Override
+        protected String createDatabase() {
+            return TestDatabase.createEmpty("batches_contract");
+        }
+    }
+
+    @Nested
+    @Tag("slow")
+    class WebhookEvidence extends WebhookEvidenceContract {
+        @Override
+        protected String createDatabase() {
+            return TestDatabase.createEmpty("evidence_contract");
+        }
+    }
+
+    @Nested
     class Losses extends LossContract {
         @Override
         protected String createDatabase() {
@@ -72,6 +90,14 @@ class OperationsOnPostgresTest {
         @Override
         protected String createDatabase() {
             return TestDatabase.createEmpty("console_contract");
+        }
+    }
+
+    @Nested
+    class CurrentConsole extends CurrentConsoleContract {
+        @Override
+        protected String createDatabase() {
+            return TestDatabase.createEmpty("current_console_contract");
         }
     }
 

@@ -19,6 +19,7 @@ import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.actionlog.LogEntry;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.health.DeliveryFigures;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.Overview;
@@ -180,7 +181,7 @@ abstract class OperatorContract extends StoreFixture {
         commit(welcome(ANN));
         commit(welcome(ANN));
         outbox.sendDue();
-        database.store.bounces().add(slow, BounceType.SOFT, "4.2.2", BounceDetails.NONE);
+        database.store.bounces().add(List.of(new NewBounce(slow, BounceType.SOFT, "4.2.2", BounceDetails.NONE, true)));
         commit(welcome(ANN));
         commit(welcome(ANN).dueAt(Instant.parse("2999-01-01T00:00:00Z")));
 

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.providers.StandIn;
@@ -264,7 +265,9 @@ public abstract class SupportContract extends ExplanationContract {
 
     @Test
     void unblocking_someone_who_complained_asks_first() {
-        database.store.bounces().add(send(welcome(ANN)), BounceType.COMPLAINT, null, BounceDetails.NONE);
+        database.store
+                .bounces()
+                .add(List.of(new NewBounce(send(welcome(ANN)), BounceType.COMPLAINT, null, BounceDetails.NONE, true)));
         UUID dead = dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
         assertThat(buttonsOf(dead)).isEmpty();
         assertThat(losses.ask("do=requeue-all&reason=NO_SUCH_ADDRESS"))

@@ -8,13 +8,10 @@ import dev.bookpost.application.outbox.dispatch.TestAlerts;
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.Suppression;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.outbox.MailOutboxBuilder;
-import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutboxEvent;
-import dev.bookpost.outbox.TestOutboxes;
+import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.providers.EventSource;
 import dev.bookpost.tests.providers.SmtpStandIn;
@@ -22,9 +19,6 @@ import dev.bookpost.tests.providers.StandIn;
 import dev.bookpost.tests.providers.StandIn.Event;
 import dev.bookpost.tests.providers.Webhook;
 import dev.bookpost.tests.resend.LossConsole;
-import dev.bookpost.tests.store.StoreFixture;
-import java.io.ByteArrayInputStream;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -36,67 +30,14 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whichever provider sends an email, its events say what became of it, on every database. */
-abstract class WebhookContract extends StoreFixture {
-
-    private final ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(outbox));
-    private final LossConsole losses = new LossConsole(console);
-    private final List<EventSource> started = new ArrayList<>();
-    private final List<String> complaints = new CopyOnWriteArrayList<>();
-    private EventSource provider;
-
-    private EventSource start(String name) {
-        started.add(EventSource.of(name));
-        return started.getLast();
-    }
-
-    private MailOutboxBuilder through(String url) {
-        return TestOutboxes.builderFor(database.store)
-                .url(url)
-                .from("hello@shop.example")
-                .keepContents(Duration.ofDays(7))
-                .onComplaint(complaints::add);
-    }
-
-    private void use(String name) {
-        provider = start(name);
-        outbox = through(provider.url()).build();
-    }
-
-    @AfterEach
-    void stopProviders() {
-        started.forEach(EventSource::close);
-        started.clear();
-        complaints.clear();
-    }
-
-    private UUID send(String recipient) {
-        UUID id = commit(welcome(recipient));
-        assertThat(outbox.sendDue()).isOne();
-        return id;
-    }
-
-    private static int receive(JdbcMailOutbox receiver, Webhook request) {
-        return receiver.receiveWebhook(request.provider(), request::header, new ByteArrayInputStream(request.bytes()));
-    }
-
-    /** Posts an event about the email that was sent last. */
-    private void report(Event event) {
-        assertThat(receive(outbox, provider.event(event, provider.accepted().getLast())))
-                .isEqualTo(200);
-    }
-
-    private List<String> suppressed() {
-        return outbox.suppressions(null, 100).items().stream()
-                .map(Suppression::address)
-                .toList();
-    }
+abstract class WebhookContract extends WebhookFixture {
 
     @ParameterizedTest
     @MethodSource(EventSource.ALL)
@@ -106,6 +47,7 @@ abstract class WebhookContract extends StoreFixture {
         for (Event event : Event.values()) {
             emails.put(event, send(event.name().toLowerCase(Locale.ROOT) + "@mail.example"));
             report(event);
+            Eventually.until(() -> database.events() == 0); // the listener's thread deletes them
             String once = database.dump();
             report(event);
             assertThat(database.dump()).as("after %s was repeated", event).isEqualTo(once);
@@ -127,6 +69,7 @@ abstract class WebhookContract extends StoreFixture {
                                 .map(emails::get)
                                 .toList());
         assertThat(suppressed()).containsExactly("hard_bounce@mail.example", "suppressed@mail.example");
+        outbox.drain(Eventually.LONGEST);
         assertThat(complaints).containsExactly("complaint@mail.example");
         assertThat(outbox.delivery(emails.get(Event.DELIVERED)).orElseThrow().provider())
                 .isEqualTo(name);
@@ -148,6 +91,7 @@ abstract class WebhookContract extends StoreFixture {
     void another_applications_event_and_a_wrong_proof_change_nothing(String name) {
         use(name);
         send(ANN);
+        report(Event.ACCEPTED); // the first event is noted as a sign that the webhook works
         String before = database.dump();
         Webhook genuine = provider.event(Event.HARD_BOUNCE, provider.accepted().getLast());
         Webhook unproven = new Webhook(name, Map.of(), genuine.body().replaceAll("(\"[sS]ignature\":\")", "$1A"));
@@ -208,6 +152,7 @@ abstract class WebhookContract extends StoreFixture {
     void an_open_of_a_finished_email_writes_nothing(String name, String delivered, String opened) {
         use(name);
         send(ANN);
+        report(Event.ACCEPTED); // the first event is noted as a sign that the webhook works
         String before = database.dump();
         String event = provider.eventJson(Event.DELIVERED, provider.accepted().getLast(), Instant.now())
                 .toString();
@@ -246,7 +191,7 @@ abstract class WebhookContract extends StoreFixture {
         assertThat(question)
                 .contains("SPF, DKIM and DMARC", "For 20 of these, your email provider has put the address on its own");
         assertThat(losses.confirm(question, "")).contains("20 copies were queued");
-        assertThat(losses.confirm(question, "")).contains("No copies were queued");
+        assertThat(losses.confirm(question, "")).contains("20 copies were queued", "nothing was done twice");
         assertThat(outbox.sendDue()).isEqualTo(20);
 
         assertThat(provider.accepted().subList(20, provider.accepted().size()))
@@ -286,23 +231,80 @@ abstract class WebhookContract extends StoreFixture {
         assertThat(losses.undelivered()).containsExactlyInAnyOrder(full, missing);
         assertThat(console.page("/mails/" + full)).contains("550 Over quota, see [link]");
         assertThat(suppressed()).containsExactly("missing@mail.example");
+        outbox.drain(Eventually.LONGEST);
         assertThat(complaints).containsExactly(ANN);
-        outbox.close();
-        assertThat(heard).endsWith(OutboxEvent.Type.BOUNCED, OutboxEvent.Type.BOUNCED, OutboxEvent.Type.COMPLAINED);
+        assertThat(heard)
+                .filteredOn(type -> type != OutboxEvent.Type.SENT)
+                .containsExactly(OutboxEvent.Type.BOUNCED, OutboxEvent.Type.BOUNCED, OutboxEvent.Type.COMPLAINED);
     }
 
     @Test
-    void a_recorded_bounce_neither_ends_a_queued_email_nor_brings_back_an_erased_address() {
+    void no_bounce_is_recorded_for_an_email_that_was_never_sent_or_is_erased() {
         UUID erased = send(ANN);
         outbox.erase(ANN);
+        UUID sent = send("cy@mail.example");
+        UUID discarded = commit(welcome("bob@mail.example"));
+        outbox.discard(discarded);
         UUID queued = commit(welcome("bob@mail.example"));
 
         assertThat(outbox.recordBounce(erased, BounceType.HARD, "550 " + ANN + " is unknown"))
                 .isFalse();
-        assertThat(outbox.recordBounce(queued, BounceType.SOFT, "\0\u202e" + "x".repeat(1_000_000)))
+        assertThat(outbox.recordBounce(sent, BounceType.SOFT, "\0\u202e" + "x".repeat(1_000_000)))
                 .isTrue();
 
         assertThat(database.dump()).doesNotContain(ANN);
+        assertThat(List.of(queued, discarded)).allSatisfy(id -> {
+            assertThat(outbox.recordBounce(id, BounceType.HARD, "550 5.1.1")).isFalse();
+            assertThat(status(id).bounce()).isNull();
+        });
+        assertThat(suppressed()).isEmpty();
         assertThat(status(queued).state()).isEqualTo(MailState.PENDING);
+    }
+
+    @ParameterizedTest
+    @MethodSource(EventSource.ALL)
+    void of_a_soft_bounce_and_a_delivery_the_later_one_counts_in_whichever_order_they_arrive(String name) {
+        use(name);
+        Instant late = Instant.now();
+        List<UUID> bounced = new ArrayList<>();
+        for (Event last : List.of(Event.DELIVERED, Event.SOFT_BOUNCE)) {
+            for (boolean isReversed : List.of(false, true)) {
+                UUID id = send(last.name() + isReversed + "@mail.example");
+                Event first = last == Event.DELIVERED ? Event.SOFT_BOUNCE : Event.DELIVERED;
+                List<String> events = List.of(json(first, late.minusSeconds(60)), json(last, late));
+                for (int repeat = 0; repeat < 2; repeat++) {
+                    (isReversed ? events.reversed() : events)
+                            .forEach(event -> assertThat(receive(outbox, provider.sign(event, late)))
+                                    .isEqualTo(200));
+                }
+                assertThat(status(id).bounced())
+                        .as("%s last, reversed: %s", last, isReversed)
+                        .isEqualTo(last == Event.SOFT_BOUNCE);
+                if (last == Event.SOFT_BOUNCE) {
+                    bounced.add(id);
+                }
+            }
+        }
+
+        assertThat(losses.undelivered()).containsExactlyInAnyOrderElementsOf(bounced);
+    }
+
+    private String json(Event event, Instant at) {
+        return provider.eventJson(event, provider.accepted().getLast(), at).toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sendgrid", "brevo", "mailjet"})
+    void the_events_before_broken_json_are_stored_and_the_answer_is_400(String name) {
+        use(name);
+        UUID first = send(ANN);
+        String events = json(Event.HARD_BOUNCE, Instant.now());
+        UUID second = send("bob@mail.example");
+        String broken = events + "," + json(Event.SOFT_BOUNCE, Instant.now()) + ",{\"event\": oops}";
+
+        assertThat(receive(outbox, provider.sign(name.equals("brevo") ? "[" + broken + "]" : broken, Instant.now())))
+                .isEqualTo(400);
+
+        assertThat(losses.undelivered()).containsExactlyInAnyOrder(first, second);
     }
 }

@@ -267,6 +267,37 @@ public abstract class OriginContract extends StoreFixture {
         assertThat(database.originOf(process.resend(dead).id())).isEqualTo(own);
     }
 
+    @ParameterizedTest
+    @CsvSource({"250 OK, SENT", "550 5.1.1 User unknown, DEAD"})
+    void a_copy_has_the_origin_of_its_original_whoever_resends_it(String reply, MailState state) {
+        server.answer("RCPT", reply);
+        JdbcMailOutbox blog = closing(application("blog")
+                .smtp(local(server))
+                .keepContents(Duration.ofDays(1))
+                .open());
+        UUID original = commit(blog, welcome(ANN));
+        awaitState(original, state);
+        blog.close();
+        Origin origin = database.originOf(commit(blog, welcome(ANN)));
+
+        UUID copy = start("shop capture").resend(original, "bob@mail.example").id();
+
+        assertThat(database.originOf(copy)).isEqualTo(origin);
+    }
+
+    @Test
+    void a_capturing_process_takes_real_emails_only_if_their_origin_is_named() {
+        UUID id = commit(build("blog local"), welcome(ANN));
+        Origin real = database.originOf(id);
+        JdbcMailOutbox laptop = start("shop capture");
+
+        assertThatIllegalStateException()
+                .isThrownBy(laptop::handOver)
+                .withMessageContainingAll("captures emails", real.id());
+
+        assertThat(laptop.asOperator("ann").handOver(real.id())).isOne();
+    }
+
     @Test
     void a_hand_over_moves_due_scheduled_and_dead_emails() {
         JdbcMailOutbox blog = build("blog local");

@@ -15,6 +15,7 @@ import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.capture.MailPreview;
 import dev.bookpost.domain.outbox.contents.Envelope;
 import dev.bookpost.outbox.OutboxConsole;
@@ -46,7 +47,7 @@ abstract class CopyContract extends KeepingPrivilegesContract {
     }
 
     UUID bounce(UUID id) {
-        database.store.bounces().add(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE);
+        database.store.bounces().add(List.of(new NewBounce(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE, true)));
         return id;
     }
 

@@ -10,9 +10,12 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.outbox.OutboxEvent;
 import dev.bookpost.outbox.ResendResult.Outcome;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
@@ -21,6 +24,7 @@ import dev.bookpost.tests.operations.ConsoleClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A database user who lacks rights on the tables for resending can do everything else. */
 abstract class KeepingPrivilegesContract extends KeptContentsContract {
     private static final String ALL = "select, insert, update, delete";
+
+    private final List<OutboxEvent> heard = new CopyOnWriteArrayList<>();
 
     /** Runs a test as a user who has these privileges on the two tables, and all on the others. */
     private void withPrivileges(String privileges, Duration keepContents, Runnable test) {
@@ -60,7 +66,8 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
             MailOutboxBuilder builder = MailOutbox.builder(restricted)
                     .gateway(gateway)
                     .from("hello@shop.example")
-                    .keepContents(keepContents);
+                    .keepContents(keepContents)
+                    .listener(heard::add);
             assertThat(builder.isMigrated()).isTrue();
             outbox = builder.build();
             test.run();
@@ -103,7 +110,9 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
     void with_keeping_off_pages_erasure_and_retention_need_no_rights(String privileges) {
         withPrivileges(privileges, Duration.ZERO, () -> {
             UUID id = send(welcome(ANN));
-            database.store.bounces().add(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE);
+            database.store
+                    .bounces()
+                    .add(List.of(new NewBounce(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE, true)));
             UUID dead = dead(welcome(BOB), Reason.REFUSED, "no");
 
             assertThat(List.of("/", "/mails?state=UNDELIVERED", "/mails/" + id))
@@ -127,7 +136,7 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
     })
     void a_missing_right_is_named_and_the_loss_stays_open(String tables, String action, String named) {
         UUID id = send(welcome(ANN));
-        database.store.bounces().add(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE);
+        database.store.bounces().add(List.of(new NewBounce(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE, true)));
         LossConsole losses = new LossConsole(console);
         String form = ConsoleClient.hiddenFieldsOf(losses.ask("do=" + action + "-all"));
 
@@ -135,5 +144,25 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
             assertThat(ConsoleClient.textOf(console.post("/mails", form))).contains(named, "Grant it");
             assertThat(losses.undelivered()).containsExactly(id);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "select, insert, update"})
+    void without_rights_on_the_events_emails_end_and_listeners_still_hear_it(String privileges) {
+        boolean isMysql = database.url.matches("jdbc:(mysql|mariadb).*");
+        gateway.answerWith(mail -> new SendOutcome.Rejected(new Reply(550, "No"), Reason.NO_SUCH_ADDRESS, true, false));
+        try (LogRecorder log = new LogRecorder("dev.bookpost.outbox.OutboxDatabase")) {
+            withPrivileges(isMysql ? ".*_(event|origin)" : ".*_event", privileges, WEEK, () -> {
+                outbox.start();
+                UUID id = commit(welcome(ANN));
+
+                Eventually.until(
+                        () -> heard.stream().anyMatch(event -> event.id().equals(id)));
+                assertThat(status(id).state()).isEqualTo(MailState.DEAD);
+                outbox.erase(BOB);
+            });
+            assertThat(log.messages()).hasSize(isMysql ? 1 : 0).allMatch(line -> line.matches(".*_origin.*_event.*"));
+        }
+        assertThat(database.events()).isZero();
     }
 }

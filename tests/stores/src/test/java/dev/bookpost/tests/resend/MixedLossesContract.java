@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.jdbc.Jdbc;
@@ -197,7 +198,9 @@ public abstract class MixedLossesContract extends LargeIncidentContract {
                         "update " + database.historyTable() + " set uncertain = true, log = '[]' where id = '"
                                 + email.id + "'");
             }
-            database.store.bounces().add(email.id, BounceType.SOFT, email.status, BounceDetails.NONE);
+            database.store
+                    .bounces()
+                    .add(List.of(new NewBounce(email.id, BounceType.SOFT, email.status, BounceDetails.NONE, true)));
         }
     }
 

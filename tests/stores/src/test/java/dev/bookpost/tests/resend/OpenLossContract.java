@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.ResendResult;
@@ -36,7 +37,7 @@ abstract class OpenLossContract extends ResendAllContract {
 
     UUID bounced(String address, String subject, BounceType type, String status) {
         UUID id = send(welcome(address).subject(subject));
-        database.store.bounces().add(id, type, status, BounceDetails.NONE);
+        database.store.bounces().add(List.of(new NewBounce(id, type, status, BounceDetails.NONE, true)));
         return id;
     }
 

@@ -8,6 +8,7 @@ import dev.bookpost.application.outbox.resend.LossSelection;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.search.EmailQuery;
@@ -58,7 +59,7 @@ abstract class ResendAllContract extends CopyContract {
 
         assertThat(question).contains("Resend 30 emails?");
         assertThat(confirm(question)).contains("30 copies were queued");
-        assertThat(confirm(question)).contains("No copies were queued");
+        assertThat(confirm(question)).contains("30 copies were queued", "nothing was done twice");
 
         assertThat(deliver()).containsExactlyInAnyOrderElementsOf(subjects);
         assertThat(console.page("/")).contains("30 copies queued by operator").doesNotContain("have bounced");
@@ -72,7 +73,8 @@ abstract class ResendAllContract extends CopyContract {
     void skipped_emails_are_resent_once_their_address_is_unblocked() {
         database.store
                 .bounces()
-                .add(send(welcome(ANN).subject("bounced")), BounceType.HARD, "5.1.1", BounceDetails.NONE);
+                .add(List.of(new NewBounce(
+                        send(welcome(ANN).subject("bounced")), BounceType.HARD, "5.1.1", BounceDetails.NONE, true)));
         send(welcome(ANN).subject("skipped"));
         assertThat(console.page("/resend"))
                 .contains("Nothing to resend", "2 will be skipped: The address is suppressed");
@@ -104,8 +106,13 @@ abstract class ResendAllContract extends CopyContract {
 
     @Test
     void it_takes_no_complaint_and_says_what_it_skipped() {
-        database.store.bounces().add(send(welcome(BOB)), BounceType.COMPLAINT, null, BounceDetails.NONE);
-        database.store.bounces().add(bounced(welcome(BOB)), BounceType.COMPLAINT, null, BounceDetails.NONE);
+        database.store
+                .bounces()
+                .add(List.of(new NewBounce(send(welcome(BOB)), BounceType.COMPLAINT, null, BounceDetails.NONE, true)));
+        database.store
+                .bounces()
+                .add(List.of(
+                        new NewBounce(bounced(welcome(BOB)), BounceType.COMPLAINT, null, BounceDetails.NONE, true)));
         bounced(welcome(ANN).sensitive());
         bounced(welcome(ANN).subject("receipt"));
 

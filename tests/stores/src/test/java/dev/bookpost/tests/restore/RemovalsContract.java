@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.tests.http.LogRecorder;
 import java.util.List;
@@ -21,8 +22,12 @@ public abstract class RemovalsContract extends RestoreFixture {
         UUID complained = queue("complained");
         queue("delivered");
         restore();
-        database.store.bounces().add(bounced, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
-        database.store.bounces().add(complained, BounceType.COMPLAINT, null, BounceDetails.NONE);
+        database.store
+                .bounces()
+                .add(List.of(new NewBounce(bounced, BounceType.SOFT, "5.2.2", BounceDetails.NONE, true)));
+        database.store
+                .bounces()
+                .add(List.of(new NewBounce(complained, BounceType.COMPLAINT, null, BounceDetails.NONE, true)));
         assertThat(console.page("/mails" + RESTORED)).containsOnlyOnce("Restored from a backup · Bounced: ");
         assertThat(console.page("/mails/" + bounced))
                 .contains("and bounced")
@@ -75,7 +80,9 @@ public abstract class RemovalsContract extends RestoreFixture {
     void erasures_discards_and_dismissals_are_logged_with_ids_and_without_addresses() {
         UUID bounced = queue("bounced");
         outbox.sendDue();
-        database.store.bounces().add(bounced, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
+        database.store
+                .bounces()
+                .add(List.of(new NewBounce(bounced, BounceType.SOFT, "5.2.2", BounceDetails.NONE, true)));
         UUID dead = dead(welcome(ANN), Reason.REFUSED, "550 No");
         List<UUID> queued = List.of(queue("one"), queue("two"), queue("three"));
 

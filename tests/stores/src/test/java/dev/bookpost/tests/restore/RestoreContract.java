@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import dev.bookpost.application.outbox.alerts.AlertPoster;
+import dev.bookpost.application.outbox.alerts.RestoreAlert;
 import dev.bookpost.application.outbox.dispatch.Dispatcher;
 import dev.bookpost.application.outbox.restore.CheckedTransactions;
 import dev.bookpost.application.outbox.restore.RestoreCheck;
 import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.Mail;
@@ -20,6 +23,7 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.restore.RestoreSigns;
@@ -38,6 +42,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -334,7 +340,7 @@ public abstract class RestoreContract extends RestoreFixture {
     void a_bounce_that_is_read_again_does_not_undo_the_delivery_of_a_resent_one() {
         UUID id = queue("bounced after the backup");
         restore();
-        database.store.bounces().add(id, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
+        database.store.bounces().add(List.of(new NewBounce(id, BounceType.SOFT, "5.2.2", BounceDetails.NONE, true)));
 
         resendAllRestored();
         outbox.sendDue();
@@ -360,6 +366,38 @@ public abstract class RestoreContract extends RestoreFixture {
                     .startsWith("Alert: The database was restored")
                     .contains("set aside: 1.");
         }
+    }
+
+    @Test
+    void a_logged_alert_is_not_logged_after_a_restart_but_still_reaches_a_channel() {
+        queue("old");
+        tables.markRestored();
+        List<String> posted = new ArrayList<>();
+        try (LogRecorder log = new LogRecorder(RestoreAlert.class.getName())) {
+            try (JdbcMailOutbox sender = process().build()) {
+                sender.start();
+                Eventually.until(() -> !database.store.alerts().values().isEmpty());
+            }
+
+            checkRestoreAlert(null);
+
+            assertThat(log.messages()).hasSize(1);
+        }
+        checkRestoreAlert(posted::add);
+        checkRestoreAlert(posted::add);
+        assertThat(posted).hasSize(1);
+    }
+
+    /** Does what a new process does. Takes null for one without a channel. */
+    private void checkRestoreAlert(AlertChannel channel) {
+        InstantSource clock = InstantSource.system();
+        new RestoreAlert(
+                        database.store,
+                        Optional::empty,
+                        database.store.alerts(),
+                        new AlertPoster(channel, clock),
+                        clock)
+                .check();
     }
 
     @Test

@@ -146,8 +146,8 @@ public abstract class MigrationContract {
 
         assertThat(tables).isNotEmpty().allSatisfy(table -> {
             Jdbc.query(pool, "alter table " + table + " rename to elsewhere");
-            boolean isOnlyForResending = table.matches("(?i)bookpost_(kept|copy)");
-            assertThat(MailOutbox.builder(pool).isMigrated()).as(table).isEqualTo(isOnlyForResending);
+            boolean isOptional = table.matches("(?i)bookpost_(kept|copy|origin|event)");
+            assertThat(MailOutbox.builder(pool).isMigrated()).as(table).isEqualTo(isOptional);
             Jdbc.query(pool, "alter table elsewhere rename to " + table);
         });
     }

@@ -8,6 +8,7 @@ import dev.bookpost.db.schema.MigrationFolder;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.tests.blame.OutageContract;
+import dev.bookpost.tests.events.EventContract;
 import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.origins.OriginContract;
@@ -47,6 +48,14 @@ class H2Test {
 
     @Nested
     class Rest extends RestContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class Events extends EventContract {
         @Override
         protected String createDatabase() {
             return H2Database.inMemory();

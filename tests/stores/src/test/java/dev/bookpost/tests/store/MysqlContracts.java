@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.blame.OutageContract;
+import dev.bookpost.tests.events.EventContract;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.jdbc.MysqlServer;
 import dev.bookpost.tests.kafka.KafkaContract;
@@ -45,6 +46,14 @@ abstract class MysqlContracts {
 
     @Nested
     class Rest extends RestContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Events extends EventContract {
         @Override
         protected String createDatabase() {
             return server().createDatabase();

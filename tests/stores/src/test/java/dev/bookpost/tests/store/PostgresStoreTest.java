@@ -6,6 +6,7 @@ import dev.bookpost.db.schema.MigrationFolder;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.blame.OutageContract;
+import dev.bookpost.tests.events.EventContract;
 import dev.bookpost.tests.origins.OriginContract;
 import dev.bookpost.tests.schema.MigrationHistoryContract;
 import dev.bookpost.tests.smtp.CombinedRecipientsContract;
@@ -38,6 +39,14 @@ class PostgresStoreTest {
         @Override
         protected String createDatabase() {
             return TestDatabase.createEmpty("rest_contract");
+        }
+    }
+
+    @Nested
+    class Events extends EventContract {
+        @Override
+        protected String createDatabase() {
+            return TestDatabase.createEmpty("event_contract");
         }
     }
 

@@ -89,7 +89,7 @@ class StudioWeekTest {
         assertThat(click("Book all dates").text().lines())
                 .filteredOn("Reformer"::equals)
                 .hasSize(12);
-        finished("book 12 weeks", 3, "Weekly booking confirmed");
+        finished("book 12 weeks", 3, "Dates booked");
 
         openMember("Guest 101");
         click("Issue pass");

@@ -176,6 +176,7 @@ class LibraryConsoleBrowserTest {
         assertThat(browser.text()).contains("550 5.1.1 No such user", "order:42");
         browser.press(texts.get("mail.lift"));
         assertThat(outbox.sendDue()).isOne();
+        Eventually.until(() -> browser.text().contains(texts.get("attempt.accepted")));
         browser.press(texts.get("console.mails"))
                 .type("q", "ann")
                 .enter()

@@ -11,6 +11,7 @@ import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.jdbc.Jdbc;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,8 @@ class SmtpProviderServiceTest {
             Jdbc.query(database, "alter table email_bounce drop constraint broken");
 
             assertThat(bounce.postTo(visitor.url())).isEqualTo(200);
+            assertThat(provider.sign("{\"event\": oops}", Instant.now()).postTo(visitor.url()))
+                    .isEqualTo(400);
             assertThat(Jdbc.query(database, suppressed)).containsExactly(address);
         }
     }

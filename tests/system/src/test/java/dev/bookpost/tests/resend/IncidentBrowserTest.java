@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.outbox.JdkConsoleHandler;
@@ -22,6 +23,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -125,7 +127,7 @@ class IncidentBrowserTest extends StoreFixture {
         Texts texts = new Texts(Locale.of(language));
         UUID code = commit(welcome(ANN).sensitive());
         outbox.sendDue();
-        database.store.bounces().add(code, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
+        database.store.bounces().add(List.of(new NewBounce(code, BounceType.SOFT, "5.2.2", BounceDetails.NONE, true)));
         UUID dead = dead(welcome(ANN), Reason.REFUSED, "550 5.7.1 Not allowed");
         database.store.call(tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
                 .retryAt());

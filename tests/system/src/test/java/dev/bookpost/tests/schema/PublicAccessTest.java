@@ -168,7 +168,9 @@ class PublicAccessTest {
 
         database.execute(Scripts.read("db/outbox/V22__public_access.sql"));
         database.execute(Scripts.read("db/outbox/V24__origins.sql"));
+        database.execute(Scripts.read("db/outbox/V26__events.sql"));
         database.execute(Scripts.read("db/bookpost/V18__public_access.sql"));
+        database.execute(Scripts.read("db/bookpost/V20__search_and_forms.sql"));
 
         assertThat(exposed()).isEmpty();
     }

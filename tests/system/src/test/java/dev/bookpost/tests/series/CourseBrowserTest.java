@@ -105,7 +105,7 @@ class CourseBrowserTest {
 
         page.press(texts.get("course.leave"));
         show(prefix + "leave");
-        page.press(texts.get("cancel.button.CONFIRMED"));
+        page.press(texts.get("course.leave"));
         show(prefix + "left");
         assertThat(statuses(email)).hasSize(dates).containsOnly("CANCELLED");
         List<Email> emails = emailsTo(email);

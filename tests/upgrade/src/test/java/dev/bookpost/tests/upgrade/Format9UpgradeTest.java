@@ -9,6 +9,7 @@ import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.persistence.studio.Database;
@@ -148,7 +149,8 @@ class Format9UpgradeTest extends Format8UpgradeTest {
 
             new JooqOutboxStore(pool, null)
                     .bounces()
-                    .add(UUID.fromString(copy), BounceType.SOFT, "5.7.26", BounceDetails.NONE);
+                    .add(List.of(
+                            new NewBounce(UUID.fromString(copy), BounceType.SOFT, "5.7.26", BounceDetails.NONE, true)));
 
             assertThat(pages.open("/studio/day")).contains(entry);
         }

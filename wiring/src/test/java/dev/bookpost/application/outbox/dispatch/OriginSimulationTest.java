@@ -106,6 +106,25 @@ class OriginSimulationTest {
     }
 
     @Test
+    void a_stop_has_not_recovered_because_its_sender_has_gone() {
+        SenderSetup blog = Setups.of("blog", "smtp.blog.example:587");
+        SimulatedProcess failing = new SimulatedProcess(
+                simulation, SECOND, mail -> new SendOutcome.Unreachable(new Reply(421, "421 Down")), blog);
+        enqueue(1, blog.origin());
+        at(120, failing::exit);
+        at(121, () -> start(Setups.PRODUCTION, SECOND));
+        enqueue(160, Setups.PRODUCTION.origin());
+
+        run(HOUR);
+
+        assertThat(simulation.alerts)
+                .extracting(alert -> alert.text())
+                .anyMatch(text -> text.startsWith("Email sending has stopped"))
+                .anyMatch(text -> text.contains("Only some emails are being sent") && text.contains("blog"))
+                .noneMatch(text -> text.contains("recovered"));
+    }
+
+    @Test
     void an_email_that_nobody_may_claim_is_reported_after_five_minutes_and_is_no_stop() {
         SimulatedProcess laptop = start(Setups.capturing("shop"), SECOND);
         start(Setups.PRODUCTION, SECOND);

@@ -119,7 +119,7 @@ final class SimulatedProblems implements ProblemRepository {
                 UndeliveredEmail.bounced(
                         email.id,
                         email.recipient(),
-                        new Bounce(type, status, now()),
+                        new Bounce(type, status, now(), null),
                         BounceDetails.NONE,
                         null,
                         ends.get(email.id).at()));

@@ -455,8 +455,8 @@ final class SimulatedStore extends UnsimulatedPorts {
     }
 
     @Override
-    public Optional<Mail> lockUnfinished(UUID id) {
-        return unfinished(List.of(id)).findFirst();
+    public List<Mail> lockUnfinished(Collection<UUID> ids) {
+        return unfinished(List.copyOf(ids)).toList();
     }
 
     Instant now() {

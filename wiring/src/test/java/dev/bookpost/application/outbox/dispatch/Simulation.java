@@ -211,7 +211,8 @@ final class Simulation {
         if (hasEvents && response.isAccepted() && !(response.outcome() instanceof SendOutcome.Delivered)) {
             at(
                     now().plusSeconds(1 + random.nextInt(20)),
-                    () -> store.lockUnfinished(email.id)
+                    () -> store.lockUnfinished(List.of(email.id)).stream()
+                            .findFirst()
                             .flatMap(mail ->
                                     MailRules.onReportedAcceptance(mail, null).map(mail::with))
                             .ifPresent(sent -> store.save(List.of(sent))));

@@ -11,9 +11,11 @@ import dev.bookpost.domain.outbox.capture.CaptureRepository;
 import dev.bookpost.domain.outbox.contents.AddedEmail;
 import dev.bookpost.domain.outbox.contents.SiblingEmails;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
+import dev.bookpost.domain.outbox.events.EventRepository;
 import dev.bookpost.domain.outbox.providers.DeliveryRepository;
 import dev.bookpost.domain.outbox.resend.ResendRepository;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
+import dev.bookpost.domain.outbox.store.Idleness;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.domain.outbox.store.OutboxStore;
@@ -58,8 +60,8 @@ abstract class UnsimulatedPorts implements OutboxStore, OutboxRepository, Delive
     }
 
     @Override
-    public List<TrackingCode> findCodes(String providerId) {
-        return List.of();
+    public Map<String, List<TrackingCode>> findCodes(Collection<String> providerIds) {
+        return Map.of();
     }
 
     @Override
@@ -142,5 +144,15 @@ abstract class UnsimulatedPorts implements OutboxStore, OutboxRepository, Delive
     @Override
     public void postpone(Connection connection, List<UUID> ids, Duration delay, Instant notBefore) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public EventRepository events() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Idleness idleness() {
+        return new Idleness(isIdle(), false);
     }
 }

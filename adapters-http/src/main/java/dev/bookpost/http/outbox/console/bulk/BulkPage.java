@@ -42,12 +42,14 @@ public record BulkPage(
      * One email.
      *
      * @param objection why it will be skipped, or null
+     * @param copyAddress where its copy goes, if its recipient's address has been corrected
      */
     public record Row(
             TrackedMail email,
             @Nullable String name,
             @Nullable String subject,
-            @Nullable String objection) {}
+            @Nullable String objection,
+            @Nullable String copyAddress) {}
 
     public static ConsoleResponse show(Visit visit) {
         BulkForm form = BulkForm.of(visit);
@@ -75,7 +77,8 @@ public record BulkPage(
 
     /** Takes a function that says why an email will be skipped, or else returns null. */
     static List<Row> rowsOf(
-            Visit visit, SelectionSummary summary, Function<SelectionSummary.Item, @Nullable String> objections) {
+            BulkForm form, SelectionSummary summary, Function<SelectionSummary.Item, @Nullable String> objections) {
+        Visit visit = form.visit();
         List<SelectionSummary.Item> shown =
                 summary.first().stream().limit(Operations.MOST_SHOWN).toList();
         List<TrackedMail> emails =
@@ -83,11 +86,18 @@ public record BulkPage(
         Map<UUID, SelectionSummary.Item> items =
                 shown.stream().collect(Collectors.toMap(item -> item.email().id(), item -> item));
         Map<String, String> names = visit.host().names(emails);
+        Map<UUID, String> corrected =
+                form.action() == BulkAction.RESEND ? visit.host().correctedAddresses(emails) : Map.of();
         return emails.stream()
                 .map(email -> {
                     SelectionSummary.Item item = requireNonNull(items.get(email.id()));
                     String subject = summary.subjectOf(item.email()).orElse(null);
-                    return new Row(email, names.get(email.recipient()), subject, objections.apply(item));
+                    return new Row(
+                            email,
+                            names.get(email.recipient()),
+                            subject,
+                            objections.apply(item),
+                            corrected.get(email.id()));
                 })
                 .toList();
     }

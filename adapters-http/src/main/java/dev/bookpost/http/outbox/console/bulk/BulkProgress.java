@@ -38,6 +38,9 @@ final class BulkProgress {
     private int done;
     private int skipped;
 
+    /** Whether an earlier request had already done this one's work. */
+    private boolean isRepeat;
+
     BulkProgress(BulkForm form) {
         this.form = form;
         visit = form.visit();
@@ -89,11 +92,9 @@ final class BulkProgress {
     /** Adds this request's work. The action log also has that of a request whose answer was lost in a reload. */
     void add(int found, int changed) {
         skipped += found - changed;
-        boolean repeatsFinishedAction =
-                changed == 0 && visit.parameters().first("after").isEmpty() && !cursor.hasStopped();
-        if (!repeatsFinishedAction) {
-            done = Math.max(done + changed, cursor.emailsLogged(visit.operations()));
-        }
+        int logged = cursor.emailsLogged(visit.operations());
+        isRepeat = changed == 0 && logged > done;
+        done = Math.max(done + changed, logged);
     }
 
     int done() {
@@ -108,7 +109,7 @@ final class BulkProgress {
     /** Shows what was done before the operator chose Stop. */
     ConsoleResponse showStopped() {
         visit.operations().operator().requireMayChange();
-        add(0, 0);
+        done = Math.max(done, cursor.emailsLogged(visit.operations()));
         return showResult(List.of(visit.text("check.stopped")));
     }
 
@@ -117,6 +118,9 @@ final class BulkProgress {
         List<String> lines = new ArrayList<>();
         refusals.forEach((why, emails) -> lines.add(visit.text("resend.skipped", emails, visit.text(why.textKey()))));
         lines.addAll(remarks);
+        if (isRepeat) {
+            lines.add(visit.text("check.repeated"));
+        }
         String title = switch (form.action()) {
             case RESEND -> "resend.done";
             case DISMISS -> "console.dismissed";

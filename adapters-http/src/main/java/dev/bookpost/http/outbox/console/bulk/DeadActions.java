@@ -59,7 +59,7 @@ record DeadActions(BulkForm form) {
                                 .map(button -> new BulkPage.Confirmation(fields, button))
                                 .orElse(null),
                         summary,
-                        BulkPage.rowsOf(visit, summary, item -> objectionTo(item, plan)),
+                        BulkPage.rowsOf(form, summary, item -> objectionTo(item, plan)),
                         false)
                 .render();
     }

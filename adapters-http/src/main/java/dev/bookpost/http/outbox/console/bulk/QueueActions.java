@@ -8,8 +8,11 @@ import dev.bookpost.domain.outbox.search.EmailQuery;
 import dev.bookpost.http.outbox.console.visit.ConsoleError;
 import dev.bookpost.http.outbox.console.visit.ConsoleResponse;
 import dev.bookpost.http.outbox.console.visit.Visit;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Discards many queued emails. */
 record QueueActions(BulkForm form) {
@@ -22,18 +25,23 @@ record QueueActions(BulkForm form) {
         QueuedEmails.Count count = queued.count();
         int found = count.emails();
         SelectionSummary summary = new SelectionSummary(form);
-        queued.upTo(count.upTo())
-                .forEachBatch(
-                        Math.min(found, Overview.MOST_COUNTED - 1),
-                        batch -> summary.add(visit.operations().losses().outlinesOf(batch).stream()
-                                .map(email -> new SelectionSummary.Item(email, "", false, false))
-                                .toList()));
+        Instant now = visit.operations().now();
+        AtomicLong scheduled = new AtomicLong();
+        queued.upTo(count.upTo()).forEachBatch(Math.min(found, Overview.MOST_COUNTED - 1), batch -> {
+            scheduled.addAndGet(
+                    batch.stream().filter(email -> email.dueAt().isAfter(now)).count());
+            summary.add(visit.operations().losses().outlinesOf(batch).stream()
+                    .map(email -> new SelectionSummary.Item(email, "", false, false))
+                    .toList());
+        });
         List<String> lines = form.remarks(found);
         if (isRepeated) {
             lines.addFirst(visit.text("check.discard.stale"));
         }
         if (found > 0) {
-            lines.addAll(List.of(form.text(".will", found), visit.text("check.discard.queued")));
+            lines.add(form.text(".will", found));
+            warningOfScheduled(scheduled.get(), found).ifPresent(lines::add);
+            lines.add(visit.text("check.discard.queued"));
         }
         if (found >= Overview.MOST_COUNTED) {
             lines.add(visit.text("check.cut", summary.emails()));
@@ -46,9 +54,17 @@ record QueueActions(BulkForm form) {
                         lines,
                         found == 0 ? null : confirmation,
                         summary,
-                        BulkPage.rowsOf(visit, summary, item -> null),
+                        BulkPage.rowsOf(form, summary, item -> null),
                         false)
                 .render();
+    }
+
+    /** Takes how many of the grouped emails are not due yet. Those that were too many to group may not be either. */
+    private Optional<String> warningOfScheduled(long scheduled, int found) {
+        if (found >= Overview.MOST_COUNTED) {
+            return Optional.of(form.visit().text("check.discard.later.cut", scheduled));
+        }
+        return scheduled == 0 ? Optional.empty() : Optional.of(form.visit().text("check.discard.later", scheduled));
     }
 
     ConsoleResponse act() {

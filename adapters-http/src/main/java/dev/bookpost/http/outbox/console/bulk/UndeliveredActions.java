@@ -69,7 +69,7 @@ public record UndeliveredActions(BulkForm form) {
                         mayDoAny ? confirmation : null,
                         summary,
                         BulkPage.rowsOf(
-                                visit,
+                                form,
                                 summary,
                                 item -> objectionTo(skipped.get(item.email().id()))),
                         skipped.containsValue(ResendRefusal.SUPPRESSED))

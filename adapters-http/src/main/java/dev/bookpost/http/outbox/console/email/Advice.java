@@ -10,16 +10,27 @@ import dev.bookpost.http.outbox.console.visit.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a support agent what to do about one email.
  *
- * @param suppression that of the email's recipient, or null
+ * @param correctedAddress the one that its recipient has now, if that is another
+ * @param suppression that of the recipient's current address, or null
  * @param hasContents whether the console could send it again
- *
+ * @param isOutdated whether a newer email or a changed booking keeps it from being sent again
  */
-record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppression, boolean hasContents) {
+record Advice(
+        Words words,
+        EmailStatus email,
+        @Nullable String correctedAddress,
+        @Nullable SuppressedAddress suppression,
+        boolean hasContents,
+        boolean isOutdated) {
+
+    private static final Set<String> ABOUT_ADDRESS = Set.of(
+            "advice.HARD", "advice.LISTED", "advice.SUPPRESSED", "advice.unblocked", "advice.noLongerSuppressed");
 
     /** Returns the next steps in order, or none if the email is queued or was ended on purpose. */
     List<String> lines() {
@@ -30,7 +41,7 @@ record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppre
         if (email.loss().dismissedAt() != null) {
             lines.add(words.text("advice.dismissed"));
         }
-        keyForOutcome().map(words::text).ifPresent(lines::add);
+        lines.addAll(aboutOutcome());
         keyForPossibleArrival().map(words::text).ifPresent(lines::add);
         if (email.loss().isOpen() && email.mail().finishedAt() != null && !hasContents) {
             lines.add(words.text("advice.noContents"));
@@ -42,8 +53,24 @@ record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppre
                     words.dayAndClock(suppression.row().suppressedAt()),
                     words.whySuppressed(suppression)));
         }
-        if (email.loss().isListed() || (suppression != null && suppression.isListed())) {
+        if ((correctedAddress == null && email.loss().isListed()) || (suppression != null && suppression.isListed())) {
             lines.add(words.text("advice.listed"));
+        }
+        return lines;
+    }
+
+    /** Once the address has been corrected, what happened at the earlier one needs no remedy. */
+    private List<String> aboutOutcome() {
+        List<String> lines = new ArrayList<>();
+        if (isOutdated && (email.loss().isOpen() || email.mail().state() == MailState.DEAD)) {
+            lines.add(words.text("advice.outdated"));
+        }
+        Optional<String> key = keyForOutcome();
+        key.filter(each -> correctedAddress == null || !ABOUT_ADDRESS.contains(each))
+                .map(words::text)
+                .ifPresent(lines::add);
+        if (key.isPresent() && correctedAddress != null) {
+            lines.add(words.text("advice.corrected", correctedAddress));
         }
         return lines;
     }
@@ -80,7 +107,7 @@ record Advice(Words words, EmailStatus email, @Nullable SuppressedAddress suppre
 
     private String keyForDeath() {
         return switch (Words.keyOfDeath(List.of(email.mail()))) {
-            case "reason.NO_SUCH_ADDRESS" -> "advice.HARD";
+            case "reason.NO_SUCH_ADDRESS" -> suppression == null ? "advice.noLongerSuppressed" : "advice.HARD";
             case "reason.ROLLED_BACK" -> "advice.rolledBack";
             default -> "advice.dead";
         };

@@ -26,6 +26,7 @@ import dev.bookpost.http.outbox.console.visit.Search;
 import dev.bookpost.http.outbox.console.visit.Visit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param name its recipient's, if the host knows one
  * @param latestAct what an operator last did with it, if anything
  * @param message null if it has no contents that this visitor may see, or they are too large to take apart
- * @param suppression its recipient's, or null
+ * @param correctedAddress the one that its recipient has now, if that is another
+ * @param suppression that of the recipient's current address, or null
  * @param objection why it cannot be requeued, if it is dead
  */
 public record EmailPage(
@@ -48,8 +50,10 @@ public record EmailPage(
         boolean hidesContents,
         ResendInfo resend,
         @Nullable MessageFacts message,
+        @Nullable String correctedAddress,
         @Nullable SuppressedAddress suppression,
-        OperatorRepository.@Nullable Objection objection) {
+        OperatorRepository.@Nullable Objection objection,
+        boolean isPaused) {
 
     /** Taking a message apart needs several times its size. */
     private static final int MAX_LISTED_BYTES = 8 * 1024 * 1024;
@@ -61,11 +65,16 @@ public record EmailPage(
         Operations operations = visit.operations();
         UUID id = visit.parameters().id();
         TrackedMail mail = operations.emails().find(id).orElseThrow(ConsoleError::notFound);
+        boolean isPaused = operations.status().isPaused();
+        if (visit.parameters().first("shown").equals(versionOf(mail, isPaused))) {
+            return new ConsoleResponse(204, Map.of(), new byte[0]);
+        }
         ResendInfo resend = visit.resending(resends -> resends.info(id));
         boolean hidesContents = resend.hidesContents() || operations.details().hidesContents(id);
         Optional<Mail> contents = hidesContents ? Optional.empty() : contentsOf(visit, id);
         MailPreview preview = visit.host().preview();
-        return visit.page(
+        String corrected = visit.host().correctedAddresses(List.of(mail)).get(id);
+        return visit.livePage(
                 "email",
                 visit.words().title(mail.kind()),
                 new EmailPage(
@@ -83,10 +92,32 @@ public record EmailPage(
                                 .flatMap(preview::messageOf)
                                 .map(parsed -> MessageFacts.of(parsed, preview))
                                 .orElse(null),
-                        operations.suppressed().find(mail.recipient()).orElse(null),
+                        corrected,
+                        operations
+                                .suppressed()
+                                .find(requireNonNullElse(corrected, mail.recipient()))
+                                .orElse(null),
                         mail.state() == MailState.DEAD
                                 ? operations.losses().objectionToRequeue(id).orElse(null)
-                                : null));
+                                : null,
+                        isPaused));
+    }
+
+    /** Changes when a queued email's page does. Until then, a refresh leaves the preview and the visitor's focus alone. */
+    private static String versionOf(TrackedMail mail, boolean isPaused) {
+        return Integer.toHexString(
+                Objects.hash(mail.state().name(), mail.log().size(), mail.nextAttemptAt(), isPaused));
+    }
+
+    /** Returns the URL from which the page refreshes itself, or null unless the email is queued. */
+    public @Nullable String refreshLink() {
+        TrackedMail mail = email.mail();
+        return mail.finishedAt() != null || mail.state() == MailState.DEAD
+                ? null
+                : visit.link("/mails/" + mail.id())
+                        + visit.search()
+                                .with("shown", versionOf(mail, isPaused))
+                                .queryString();
     }
 
     private static Optional<Mail> contentsOf(Visit visit, UUID id) {
@@ -159,7 +190,11 @@ public record EmailPage(
 
     /** Returns what to do about the email, in order. */
     public List<String> advice() {
-        return new Advice(visit.words(), email, suppression, resend.whyNoContents() == null).lines();
+        boolean isOutdated =
+                resend.refusal() == ResendRefusal.OUTDATED || objection == OperatorRepository.Objection.SUPERSEDED;
+        return new Advice(
+                        visit.words(), email, correctedAddress, suppression, resend.whyNoContents() == null, isOutdated)
+                .lines();
     }
 
     /** Whether the form for another address is shown again, and its box was ticked. */
@@ -204,7 +239,12 @@ public record EmailPage(
     /** Returns the link that finds the email's recipient under Suppressions. */
     public String linkToSuppression() {
         return visit.link("/suppressions")
-                + new Search(Map.of()).with("q", email.mail().recipient()).queryString();
+                + new Search(Map.of())
+                        .with(
+                                "q",
+                                requireNonNullElse(
+                                        correctedAddress, email.mail().recipient()))
+                        .queryString();
     }
 
     /** Whether the email can be discarded, as it can after its sender has crashed. */

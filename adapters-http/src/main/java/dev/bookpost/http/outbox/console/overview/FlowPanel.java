@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Says whether emails are being sent, from what the dispatchers have reported.
@@ -36,18 +37,19 @@ record FlowPanel(Visit visit, Overviews.Figures figures, MailFlow flow) implemen
         if (blamesServerOrDatabase && figures.origins().explainsDelay()) {
             return MailFlow.OTHER_ORIGIN;
         }
-        if (blamesServerOrDatabase && wasJustResumed(visit.operations())) {
+        if (blamesServerOrDatabase && wasJustReleased(visit.operations())) {
             return MailFlow.FLOWING;
         }
         return flow == MailFlow.REJECTING && figures.impact() == Impact.SOME_EMAILS ? MailFlow.FLOWING : flow;
     }
 
-    /** Emails that waited through a pause look overdue, although the dispatchers have had no time to take them. */
-    private static boolean wasJustResumed(Operations operations) {
+    /** Emails that waited through a pause, or for a hand-over, look overdue, although the dispatchers have had no time to take them. */
+    private static boolean wasJustReleased(Operations operations) {
         Instant since = operations.now().minus(Duration.ofMinutes(1));
+        Set<String> releases = Set.of(LoggedAction.RESUMED.name(), LoggedAction.HANDED_OVER.name());
         return operations.log().latest().stream()
-                .anyMatch(change -> change.kind().equals(LoggedAction.RESUMED.name())
-                        && change.at().isAfter(since));
+                .anyMatch(change ->
+                        releases.contains(change.kind()) && change.at().isAfter(since));
     }
 
     @Override

@@ -24,6 +24,7 @@ public record LossTasks(Visit visit, Overviews.Figures figures) {
      *
      * @param key the value of the search field that selects them
      * @param deadlines null if they are not known
+     * @param outdated how many are known to be out of date
      */
     public record Task(
             Tab tab,
@@ -33,7 +34,8 @@ public record LossTasks(Visit visit, Overviews.Figures figures) {
             Instant latest,
             int possibleArrivals,
             List<String> replies,
-            @Nullable ResendDeadlines deadlines) {
+            @Nullable ResendDeadlines deadlines,
+            int outdated) {
 
         public String field() {
             return tab == Tab.DEAD ? "reason" : "cause";
@@ -56,7 +58,7 @@ public record LossTasks(Visit visit, Overviews.Figures figures) {
         }
 
         public boolean mayBeResent() {
-            return deadlines == null || deadlines.emails() > 0;
+            return outdated < emails && (deadlines == null || deadlines.emails() > 0);
         }
 
         /** Dead emails are discarded only from their list. Resending unknown addresses also unblocks them, so that is always offered. */
@@ -71,6 +73,7 @@ public record LossTasks(Visit visit, Overviews.Figures figures) {
     /** Returns a restore's emails first. */
     public List<Task> dead() {
         LossLines lines = new LossLines(visit, figures.losses());
+        LossQueries.DeadCause restore = new LossQueries.DeadCause(DetectedRestore.REASON, true);
         Stream<Task> restored = figures.setAside().stream()
                 .map(setAside -> new Task(
                         Tab.DEAD,
@@ -80,7 +83,8 @@ public record LossTasks(Visit visit, Overviews.Figures figures) {
                         setAside.restoredAt(),
                         setAside.emails(),
                         List.of(),
-                        figures.deadlinesOfDead().get(new LossQueries.DeadCause(DetectedRestore.REASON, true))));
+                        figures.deadlinesOfDead().get(restore),
+                        figures.outdated().count(restore)));
         Stream<Task> others = figures.now().dead().stream()
                 .map(group -> new Task(
                         Tab.DEAD,
@@ -90,7 +94,8 @@ public record LossTasks(Visit visit, Overviews.Figures figures) {
                         group.latest(),
                         lines.possibleArrivals(group.reason()),
                         figures.deadReplies().describe(group, visit),
-                        figures.deadlinesOfDead().get(new LossQueries.DeadCause(group.reason(), false))));
+                        figures.deadlinesOfDead().get(new LossQueries.DeadCause(group.reason(), false)),
+                        figures.outdated().count(new LossQueries.DeadCause(group.reason(), false))));
         return Stream.concat(restored, others).toList();
     }
 
@@ -104,7 +109,8 @@ public record LossTasks(Visit visit, Overviews.Figures figures) {
                         group.latest(),
                         0,
                         List.of(),
-                        deadlinesOf(group.cause())))
+                        deadlinesOf(group.cause()),
+                        figures.outdated().count(group.cause())))
                 .toList();
     }
 
@@ -116,6 +122,18 @@ public record LossTasks(Visit visit, Overviews.Figures figures) {
 
     /** Says until when the emails can be resent. */
     public String timeLeft(Task task) {
+        if (task.outdated() == 0) {
+            return deadlineOf(task);
+        }
+        String outdated = visit.text("console.deadline.outdated", task.outdated());
+        return task.mayBeResent() ? deadlineOf(task) + " " + outdated : outdated + othersOver(task);
+    }
+
+    private String othersOver(Task task) {
+        return task.outdated() < task.emails() ? " " + visit.text("console.deadline.outdated.others") : "";
+    }
+
+    private String deadlineOf(Task task) {
         ResendDeadlines deadlines = task.deadlines();
         if (deadlines == null) {
             return visit.text("console.deadline.unknown." + task.tab());
@@ -125,7 +143,9 @@ public record LossTasks(Visit visit, Overviews.Figures figures) {
         }
         if (deadlines.first().equals(Instant.MAX)) {
             return visit.text(
-                    deadlines.emails() < task.emails() ? "console.deadline.none.some" : "console.deadline.none",
+                    deadlines.emails() + task.outdated() < task.emails()
+                            ? "console.deadline.none.some"
+                            : "console.deadline.none",
                     deadlines.emails());
         }
         String key = deadlines.emails() < task.emails() ? "console.deadline.some" : "console.deadline";

@@ -1,6 +1,8 @@
 package dev.bookpost.http.outbox.console.overview;
 
+import dev.bookpost.application.outbox.alerts.WebhookEvidence;
 import dev.bookpost.application.outbox.console.OwnProcess;
+import dev.bookpost.application.outbox.operations.QueueControl;
 import dev.bookpost.domain.outbox.Stats;
 import dev.bookpost.domain.outbox.actionlog.LogEntry;
 import dev.bookpost.domain.outbox.health.MailFlow;
@@ -43,8 +45,13 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, StatePanel pa
                 .orElse(reported);
     }
 
-    public static ConsoleResponse pauseOrResume(Visit visit) {
-        visit.operations().control().setPaused(visit.parameters().first("do").equals("pause"));
+    public static ConsoleResponse act(Visit visit) {
+        QueueControl control = visit.operations().control();
+        switch (visit.parameters().first("do")) {
+            case "pause" -> control.setPaused(true);
+            case "resume" -> control.setPaused(false);
+            default -> control.retryNow();
+        }
         return visit.redirect("");
     }
 
@@ -58,19 +65,31 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, StatePanel pa
         return new LossLines(visit, figures.losses());
     }
 
-    /** Whether "Undelivered 0" would mean anything. Another process may read bounces, which shows once one is stored. */
+    /** Whether "Undelivered 0" would mean anything. Another process may read a mailbox, which shows once a bounce is stored. */
     public boolean seesBounces() {
-        return figures.losses().hasBounces()
-                || visit.host()
-                        .process()
-                        .bounces()
-                        .get()
-                        .areEnoughForPrimary(figures.mailboxFailure().isPresent());
+        return refusingWebhooks().isEmpty()
+                && (figures.losses().hasBounces()
+                        || figures.bounces()
+                                .areEnoughForPrimary(figures.mailboxFailure().isPresent()));
     }
 
-    /** Says what to set up so that this mail server's bounces are seen. */
-    public String howToSeeBounces() {
-        Optional<Provider> known = visit.host().process().bounces().get().provider();
+    public List<WebhookEvidence> refusingWebhooks() {
+        return figures.bounces().refusing(visit.words().now());
+    }
+
+    /** Says why bounces are unknown, unless a warning about a webhook does. */
+    public Optional<String> whyBouncesAreUnknown() {
+        if (seesBounces() || !refusingWebhooks().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(figures.bounces()
+                .unproven()
+                .map(provider -> visit.text("console.bounces.unproven", provider.title(), provider.id()))
+                .orElseGet(() -> visit.text("console.bounces.unseen") + " " + howToSeeBounces()));
+    }
+
+    private String howToSeeBounces() {
+        Optional<Provider> known = figures.bounces().provider();
         return known.filter(Provider::hasWebhook)
                 .map(provider -> visit.text(
                         "console.bounces.webhook",

@@ -1,10 +1,12 @@
 package dev.bookpost.http.outbox.console.overview;
 
+import dev.bookpost.application.outbox.console.BounceSources;
 import dev.bookpost.application.outbox.console.ConnectionLimit;
 import dev.bookpost.application.outbox.console.OwnProcess;
 import dev.bookpost.application.outbox.operations.LossQueries;
 import dev.bookpost.application.outbox.operations.LossSummary;
 import dev.bookpost.application.outbox.operations.Operations;
+import dev.bookpost.application.outbox.resend.OutdatedLosses;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.bounces.MailboxStatus;
@@ -44,6 +46,7 @@ public final class Overviews {
             DelayedEmails delayed,
             LossSummary losses,
             Map<LossQueries.DeadCause, ResendDeadlines> deadlinesOfDead,
+            OutdatedLosses outdated,
             Optional<MailboxStatus.Failure> mailboxFailure,
             List<ProviderStatus> providers,
             Set<UUID> notSent,
@@ -53,6 +56,7 @@ public final class Overviews {
             Optional<Instant> alertsFailingSince,
             Optional<RestoreRepository.SetAside> latestRestore,
             OptionalInt queuedAfterRestore,
+            BounceSources bounces,
             OriginWaits origins) {
 
         /** Returns the latest restore, if any emails are still set aside. */
@@ -85,15 +89,19 @@ public final class Overviews {
         OwnProcess process = visit.host().process();
         Overview now =
                 operations.status().overview(visit.words().startOf(visit.words().today()));
+        OutdatedLosses outdated = OutdatedLosses.read(operations, visit.host().resends(operations));
         return new Figures(
                 now,
                 operations.status().delayed(),
-                LossSummary.read(operations),
+                LossSummary.read(operations, outdated.undelivered().keySet()),
                 process.retention()
                         .get()
                         .filter(any -> now.stats().dead() > 0 || !now.dead().isEmpty())
-                        .map(operations.losses()::deadlinesOfDead)
+                        .map(retention -> operations
+                                .losses()
+                                .deadlinesOfDead(retention, outdated.dead().keySet()))
                         .orElse(Map.of()),
+                outdated,
                 operations.status().mailboxFailure(),
                 operations.status().providers(),
                 operations.details().notSent(now.delivery().recentBounces()),
@@ -103,6 +111,7 @@ public final class Overviews {
                 visit.host().alerts().flatMap(alerts -> process.connections().call(alerts::failingSince)),
                 operations.losses().latestRestore(),
                 now.stats().paused() ? operations.losses().stillQueuedInPauseAfterRestore() : OptionalInt.empty(),
+                process.connections().call(process.bounces()),
                 OriginWaits.read(operations, now));
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.outbox.alerts.AlertChannelCheck;
+import dev.bookpost.application.outbox.console.DatabaseProbe;
 import dev.bookpost.application.outbox.console.OwnProcess;
 import dev.bookpost.application.outbox.operations.Operations;
 import dev.bookpost.application.outbox.operations.Operator;
@@ -48,6 +49,10 @@ public final class StandaloneConsole {
 
     private static final Logger log = LoggerFactory.getLogger(StandaloneConsole.class);
 
+    private static final String LOCKED =
+            "The console is locked, because the manual's sample password works only while all emails are captured."
+                    + " Set a secret password.";
+    private static final String NO_DATABASE = "standalone.no-database";
     private static final Pattern LANGUAGE_COOKIE = Pattern.compile("(?:^|; ?)bookpost_console_language=(\\w+)");
     private static final Set<String> ASSETS = Set.of("/assets/console.css", "/assets/console.js", Console.BULK_SCRIPT);
     private static final Map<String, String> SECURITY_HEADERS = Map.of(
@@ -102,11 +107,23 @@ public final class StandaloneConsole {
     private final Options options;
     private final Backend backend;
     private final InstantSource clock;
+    private final DatabaseProbe database;
 
     public StandaloneConsole(Options options, Backend backend, InstantSource clock) {
         this.options = options;
         this.backend = backend;
         this.clock = clock;
+        database = new DatabaseProbe(
+                backend.process().connections(),
+                () -> backend.operations().apply(new Operator("", false, false)).now());
+        if (isLocked(options)) {
+            log.warn(LOCKED);
+        }
+    }
+
+    private static boolean isLocked(Options options) {
+        PasswordGate gate = options.gate();
+        return gate != null && gate.isLocked(options.captureMode());
     }
 
     /** Answers any request, and throws nothing. */
@@ -121,11 +138,8 @@ public final class StandaloneConsole {
 
     private ConsoleResponse passGate(ConsoleRequest request) {
         PasswordGate gate = options.gate();
-        if (gate != null && gate.isLocked(options.captureMode())) {
-            return refuse(
-                    403,
-                    "The console is locked, because the manual's sample password works only while all emails are captured."
-                            + " Set a secret password.");
+        if (isLocked(options)) {
+            return refuse(403, LOCKED);
         }
         String user = gate == null
                 ? request.user()
@@ -228,7 +242,7 @@ public final class StandaloneConsole {
                 return error(400, "fault.unreadable", "cursor");
             } catch (RuntimeException e) {
                 log.warn("The console could not answer a request", e);
-                return error(503, "refusal.unavailable");
+                return error(503, DatabaseProbe.isConnectionFailure(e) ? NO_DATABASE : "refusal.unavailable");
             }
         }
 
@@ -252,6 +266,9 @@ public final class StandaloneConsole {
             Map<String, List<String>> values =
                     request.isChange() ? request.formParameters() : request.queryParameters();
             values.putAll(match(route.path(), path).orElseThrow());
+            if (!database.answers()) {
+                return error(503, NO_DATABASE);
+            }
             Operations operations =
                     backend.operations().apply(new Operator(user, !options.isReadOnly(), options.showsContents()));
             boolean isRefresh = request.header().apply("HX-Request") != null;

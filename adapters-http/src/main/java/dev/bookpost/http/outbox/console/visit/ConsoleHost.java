@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** What differs between the programs that show the console. An instance serves one request. */
@@ -87,6 +88,11 @@ public interface ConsoleHost {
 
     /** Returns the names of the recipients who have one, by address. */
     default Map<String, String> names(List<TrackedMail> emails) {
+        return Map.of();
+    }
+
+    /** Returns the address that an email's recipient has now, by the email's id, if it went to another. A copy goes there. */
+    default Map<UUID, String> correctedAddresses(List<TrackedMail> emails) {
         return Map.of();
     }
 

@@ -16,6 +16,7 @@ import dev.bookpost.http.studio.pages.Page;
 import dev.bookpost.http.studio.pages.Pages;
 import dev.bookpost.http.studio.pages.Pages.Message;
 import dev.bookpost.http.studio.pages.PassRow;
+import dev.bookpost.http.studio.pages.SavedValues;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.EnumSet;
@@ -45,7 +46,24 @@ public record AccountPages(Pages pages, LimitedMembers limited) {
      */
     public record Account(
             Form form, Member member, boolean refusedByMailbox, String done, long ahead, int unusedVisits,
-            List<Login> logins, List<String> apiTokens) {
+            List<Login> logins, List<String> apiTokens, String addressToConfirm) {
+
+        /** Whether a link has been sent to a new address, or to one that was never confirmed. */
+        public boolean awaitsConfirmation() {
+            return !member.emailConfirmed() || !addressToConfirm.equals(member.email().value());
+        }
+
+        public SavedValues savedProfile() {
+            return profile(form.page(), member);
+        }
+
+        public SavedValues savedReminders() {
+            return reminders(form.page(), member);
+        }
+
+        public String doneKey() {
+            return done.equals("email") && !member.emailConfirmed() ? "done.ownLink" : "account." + done + ".done";
+        }
 
         /** Such as {@code Chrome on Windows}. */
         public String device(Login login) {
@@ -63,6 +81,14 @@ public record AccountPages(Pages pages, LimitedMembers limited) {
         }
     }
 
+    private static SavedValues profile(Page page, Member member) {
+        return new SavedValues(page, "profile").profileOf(member).field("timeZone", page.text("setting.timeZone"), member.zone());
+    }
+
+    private static SavedValues reminders(Page page, Member member) {
+        return new SavedValues(page, "reminders").checkbox("reminders", page.text("account.reminders"), member.reminders());
+    }
+
     private void show(Context ctx, Form form) {
         Member member = pages.member(form.page());
         long ahead = pages.useCases().bookings().upcoming(member).size();
@@ -76,7 +102,9 @@ public record AccountPages(Pages pages, LimitedMembers limited) {
         int unusedVisits = PassRow.unused(PassRow.of(pages, form.page(), member));
         List<String> apiTokens =
                 pages.useCases().apiTokens().ownedBy(member).stream().map(ApiToken::name).toList();
-        pages.render(ctx, "account.jte", new Account(form, member, refused, done, ahead, unusedVisits, logins, apiTokens));
+        pages.render(ctx, "account.jte", new Account(
+                form, member, refused, done, ahead, unusedVisits, logins, apiTokens,
+                pages.useCases().newcomers().addressToConfirm(member).value()));
     }
 
     private void change(Context ctx) {
@@ -89,9 +117,10 @@ public record AccountPages(Pages pages, LimitedMembers limited) {
             switch (part) {
                 case "profile" -> limited.change(ctx, member, new Profile(
                         form.typed("name"), form.typedOr("phone", null), form.typed("locale"),
-                        form.typed("timeZone"), null));
+                        form.typed("timeZone"), null), present -> profile(page, present).requireSeen(form));
                 case "reminders" -> limited.change(ctx, member, new Profile(
-                        null, null, null, null, !form.typed("reminders").isEmpty()));
+                        null, null, null, null, !form.typed("reminders").isEmpty()),
+                        present -> reminders(page, present).requireSeen(form));
                 case "email" -> limited.changeEmail(ctx, member, form.typed("email"), password);
                 case "password" -> limited.changePassword(
                         ctx, member, pages.session(ctx), password, form.typed("newPassword"));

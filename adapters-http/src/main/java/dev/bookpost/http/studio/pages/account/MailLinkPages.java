@@ -26,8 +26,20 @@ public record MailLinkPages(Pages pages) {
 
     public void addTo(RoutesConfig routes) {
         for (Link link : Link.values()) {
-            routes.get("/" + link.text(), ctx -> open(ctx, link, null));
-            routes.post("/" + link.text(), ctx -> act(ctx, link));
+            routes.get("/" + link.text(), ctx -> orOfferNewLink(ctx, link, () -> open(ctx, link, null)));
+            routes.post("/" + link.text(), ctx -> orOfferNewLink(ctx, link, () -> act(ctx, link)));
+        }
+        new NewLinkPage(pages).addTo(routes);
+    }
+
+    private void orOfferNewLink(Context ctx, Link link, Runnable answer) {
+        try {
+            answer.run();
+        } catch (Refusal refusal) {
+            if (link == Link.UNSUBSCRIBE || !refusal.faults().containsKey("token")) {
+                throw refusal;
+            }
+            new NewLinkPage(pages).offer(ctx, link.text());
         }
     }
 

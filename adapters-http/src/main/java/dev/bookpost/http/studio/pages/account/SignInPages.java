@@ -12,6 +12,7 @@ import dev.bookpost.http.server.LimitedMembers;
 import dev.bookpost.http.studio.pages.Form;
 import dev.bookpost.http.studio.pages.Pages;
 import dev.bookpost.http.studio.pages.Pages.Message;
+import dev.bookpost.http.studio.pages.RepeatedForms;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Instant;
@@ -85,6 +86,7 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
         }
         if (!form.page().consoleOnly() && pages.useCases().members().hasNoPassword(email)) {
             limited.offerFirstPassword(ctx, email, returnPath(ctx).orElse("/"));
+            RepeatedForms.keepRefusal(ctx);
             throw new Refusal(Map.of("email", "fault.email.invited"));
         }
         Session session = limited.signIn(ctx, email, password);

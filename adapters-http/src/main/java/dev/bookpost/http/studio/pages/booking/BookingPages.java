@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -56,7 +57,7 @@ public record BookingPages(Pages pages) {
             Booked booked = booked(ctx, Form.ofQuery(pages.page(ctx), ctx));
             Booked.change(pages, ctx, booked, "cancel.jte", booked);
         });
-        routes.post("/bookings/{id}/cancel", ctx -> change(ctx, "cancel.jte", "", (form, id) -> cancel(ctx, form, id)));
+        routes.post("/bookings/{id}/cancel", ctx -> changeAndGo(ctx, "cancel.jte", (form, id) -> cancel(ctx, form, id)));
         routes.post("/bookings", this::leaveWaitlist);
         routes.post("/bookings/{id}", this::acceptOrMark);
         routes.post("/bookings/{id}/resend", this::emailDetails);
@@ -121,6 +122,14 @@ public record BookingPages(Pages pages) {
 
         public boolean isAhead() {
             return booking.isAhead(form.page().now());
+        }
+
+        /** Names what happened when it was created. A request or an offer that came to nothing was never booked. */
+        public String creationText(BookingTerms terms) {
+            boolean isOffer = booking.details().offered()
+                    || terms.has(BookingTerms.Mark.OFFER_EXPIRED) || terms.has(BookingTerms.Mark.OFFER_DECLINED);
+            boolean isRequest = booking.state().holdUntil() != null || booking.state().failure() != null;
+            return page().text(isOffer ? "booking.offered" : isRequest ? "booking.asked" : "booking.made");
         }
 
         public boolean canBeChanged() {
@@ -331,15 +340,24 @@ public record BookingPages(Pages pages) {
                 .toList()));
     }
 
-    private void cancel(Context ctx, Form form, UUID id) {
+    /** Returns the page to go to. A booking's own page would speak of only one of several cancelled dates. */
+    private String cancel(Context ctx, Form form, UUID id) {
         Member actor = pages.member(form.page());
         ChangeConsent consent = new ConsentFields(form).read();
         String reason = ctx.formParam("reason");
+        String next = pageAfter(ctx, "");
+        Visit visit = pages.useCases().bookings().visit(actor, id);
+        Integer revision = new BookedTime(form, visit.booking(), visit.resource()).requireSeen();
         if (ctx.formParam("following") != null) {
-            pages.useCases().series().cancelFrom(actor, id, reason, consent);
+            int dates = pages.useCases().series().cancelFrom(actor, id, reason, consent).size();
+            if (dates > 1) {
+                UUID memberId = visit.member().id();
+                return (memberId.equals(actor.id()) ? "/bookings" : "/studio/members/" + memberId) + "?done=datesCancelled&count=" + dates;
+            }
         } else {
-            pages.useCases().bookings().cancel(actor, id, reason, null, consent);
+            pages.useCases().bookings().cancel(actor, id, reason, revision, consent);
         }
+        return next;
     }
 
     private void leaveWaitlist(Context ctx) {
@@ -391,11 +409,22 @@ public record BookingPages(Pages pages) {
      * @param done the part of the query that has Day say what happened, which a booking's own page shows anyway
      */
     private void change(Context ctx, String template, String done, BiConsumer<Form, UUID> change) {
-        Form form = Form.of(pages.page(ctx), ctx);
+        String next = pageAfter(ctx, done);
+        changeAndGo(ctx, template, (form, id) -> {
+            change.accept(form, id);
+            return next;
+        });
+    }
+
+    private static String pageAfter(Context ctx, String done) {
         LocalDate day = ctx.queryParamAsClass("day", LocalDate.class).getOrNull();
+        return day == null ? "/bookings/" + ctx.pathParam("id") : "/studio/day?day=" + day + done;
+    }
+
+    private void changeAndGo(Context ctx, String template, BiFunction<Form, UUID, String> change) {
+        Form form = Form.of(pages.page(ctx), ctx);
         try {
-            change.accept(form, ResourcePages.id(ctx));
-            pages.go(ctx, day == null ? "/bookings/" + ctx.pathParam("id") : "/studio/day?day=" + day + done);
+            pages.go(ctx, change.apply(form, ResourcePages.id(ctx)));
         } catch (Refusal refusal) {
             Booked booked = booked(ctx, form.refused(ctx, refusal));
             pages.render(ctx, booked.canBeChanged() ? template : "booking.jte", booked);

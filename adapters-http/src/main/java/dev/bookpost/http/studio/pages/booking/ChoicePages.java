@@ -2,7 +2,6 @@ package dev.bookpost.http.studio.pages.booking;
 
 import dev.bookpost.application.studio.booking.BookingSummaries;
 import dev.bookpost.application.studio.booking.Bookings.Wish;
-import dev.bookpost.application.studio.booking.MoveOptions;
 import dev.bookpost.application.studio.waitlist.Waitlists;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Occupancy;
@@ -213,7 +212,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                     ? pages.useCases().bookings().book(member, choice.wish())
                     : pages.useCases().bookings().reschedule(
                             member, choice.moving().booking().id(), choice.wish().slot(),
-                            MoveOptions.of(new ConsentFields(choice.form()).read())).booking();
+                            BookedTime.of(choice.moving()).moveTo(choice.wish().slot(), new ConsentFields(choice.form()).read())).booking();
             boolean usesMailbox = unconfirmed && !pages.useCases().request(member).isRepeat(choice.wish().requestKey());
             pages.go(ctx, usesMailbox ? limits.countMail(ctx, mailbox(member), change) : change.get());
         } catch (Refusal refusal) {

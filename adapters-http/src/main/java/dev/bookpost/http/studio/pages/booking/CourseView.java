@@ -38,8 +38,9 @@ public record CourseView(Page page, Course course, Slot session) {
         return new CourseOffer(this, page.useCases().courses().dates(course, session, page.member()));
     }
 
+    /** It reads the database if the course has several weekly times. */
     public List<Slot> otherTimes() {
-        return course.otherTimes(session, page.now());
+        return page.useCases().courses().otherTimes(course, session, page.member());
     }
 
     public String weeklyTime(Slot slot) {

@@ -3,7 +3,6 @@ package dev.bookpost.http.studio.pages.booking;
 import dev.bookpost.application.studio.access.Access;
 import dev.bookpost.application.studio.booking.Bookings;
 import dev.bookpost.application.studio.booking.ChangeConsent;
-import dev.bookpost.application.studio.booking.MoveOptions;
 import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.Visit;
 import dev.bookpost.domain.studio.member.Member;
@@ -23,6 +22,10 @@ import org.jspecify.annotations.NullMarked;
 public record EndTimePage(Pages pages) {
     /** The running booking, and the form that changes its end. */
     public record View(Page page, Form form, Visit visit) {
+        public BookedTime time() {
+            return new BookedTime(form, visit.booking(), visit.resource());
+        }
+
         public int currentMinutes() {
             return (int) visit.booking().slot().length().toMinutes();
         }
@@ -56,7 +59,8 @@ public record EndTimePage(Pages pages) {
             }
             pages.go(
                     ctx,
-                    bookings.reschedule(operator, booking.id(), slot, MoveOptions.of(ChangeConsent.of(false)))
+                    bookings.reschedule(
+                                    operator, booking.id(), slot, view.time().moveTo(slot, ChangeConsent.of(false)))
                             .booking());
         } catch (Refusal refusal) {
             pages.render(ctx, "endtime.jte", new View(view.page(), view.form().refused(ctx, refusal), view.visit()));

@@ -43,18 +43,35 @@ public record OwnCourseView(Booked booked, OwnCourse course) {
     }
 
     public String laterText() {
-        String days = later().stream()
+        return booked.page().text("course.cancel", days(later()));
+    }
+
+    /** Whether the form asks to cancel several dates that are all she has left. */
+    public boolean isLeaving() {
+        List<Booking> dates = notStarted();
+        return booked.form().has("following") && dates.size() > 1 && !isOther(dates.getFirst());
+    }
+
+    public String leavingText() {
+        return booked.page().text("course.leave.dates", notStarted().size(), days(notStarted()));
+    }
+
+    private String days(List<Booking> dates) {
+        return dates.stream()
                 .map(date -> booked.times()
                         .nearDay(date.slot().start(), booked.page().now()))
                 .collect(Collectors.joining(", "));
-        return booked.page().text("course.cancel", days);
+    }
+
+    private List<Booking> notStarted() {
+        return course.bookings().stream()
+                .filter(date -> !date.isRunning(booked.page().now()))
+                .toList();
     }
 
     /** Returns the page that cancels all her dates that have not started, unless she has only one. */
     public Optional<String> leaveLink() {
-        List<Booking> dates = course.bookings().stream()
-                .filter(date -> !date.isRunning(booked.page().now()))
-                .toList();
+        List<Booking> dates = notStarted();
         return dates.size() > 1 && (booked.isOwn() || booked.page().runsDesk())
                 ? Optional.of(
                         booked.page().base() + "/bookings/" + dates.getFirst().id() + "/cancel?following=1")

@@ -6,6 +6,7 @@ import dev.bookpost.application.outbox.console.OwnProcess;
 import dev.bookpost.application.outbox.operations.Operations;
 import dev.bookpost.application.outbox.resend.ResendEmailsUseCase;
 import dev.bookpost.application.studio.console.Mails;
+import dev.bookpost.application.studio.console.MemberAddresses;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.capture.MailPreview;
@@ -25,12 +26,14 @@ import dev.bookpost.http.outbox.console.visit.Words;
 import dev.bookpost.http.studio.pages.Page;
 import dev.bookpost.http.studio.pages.PageFeatures;
 import dev.bookpost.http.studio.pages.Pages;
+import dev.bookpost.http.studio.pages.RepeatedForms;
 import io.javalin.http.Context;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +81,7 @@ public record ServiceConsole(
     private ConsoleResponse handle(Console.Route route, Operations operations) {
         Map<String, List<String>> values =
                 new HashMap<>(route.method().equals("GET") ? ctx.queryParamMap() : ctx.formParamMap());
+        values.remove(RepeatedForms.FIELD); // a bulk action refuses fields that it does not know
         ctx.pathParamMap().forEach((name, value) -> values.put(name, List.of(value)));
         boolean isRefresh = ctx.header("HX-Request") != null;
         try {
@@ -158,7 +162,9 @@ public record ServiceConsole(
     public List<String> recipients(String search, boolean isExact) {
         return process()
                 .connections()
-                .call(() -> isExact ? mails.exactRecipients(member, search) : mails.recipients(member, search));
+                .call(() -> addresses()
+                        .withEarlier(
+                                isExact ? mails.exactRecipients(member, search) : mails.recipients(member, search)));
     }
 
     @Override
@@ -172,9 +178,16 @@ public record ServiceConsole(
 
     @Override
     public Map<String, String> names(List<TrackedMail> emails) {
-        return process()
-                .connections()
-                .call(() -> pages.useCases().staffOperations().recipientNames(emails));
+        return process().connections().call(() -> addresses().names(emails));
+    }
+
+    @Override
+    public Map<UUID, String> correctedAddresses(List<TrackedMail> emails) {
+        return process().connections().call(() -> addresses().corrected(emails));
+    }
+
+    private MemberAddresses addresses() {
+        return pages.useCases().staffOperations().addresses();
     }
 
     @Override

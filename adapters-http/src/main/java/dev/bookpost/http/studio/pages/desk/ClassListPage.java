@@ -107,7 +107,14 @@ record ClassListPage(Pages pages) {
                 yield here + "&done=left";
             }
             case "substitute" -> {
-                useCases.timetable().substitute(actor, resource.get(), span, form.typed("teacher"));
+                useCases.timetable()
+                        .substitute(
+                                actor,
+                                resource.get(),
+                                span,
+                                form.typed("teacher"),
+                                present ->
+                                        TeacherForm.saved(form.page(), present).requireSeen(form));
                 yield here + "&done=saved";
             }
             case "closeTimes" -> {

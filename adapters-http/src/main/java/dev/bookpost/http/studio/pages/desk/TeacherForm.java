@@ -10,7 +10,9 @@ import dev.bookpost.domain.studio.refusal.Faults;
 import dev.bookpost.domain.studio.text.Typed;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.http.studio.pages.Form;
+import dev.bookpost.http.studio.pages.Page;
 import dev.bookpost.http.studio.pages.Pages;
+import dev.bookpost.http.studio.pages.SavedValues;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -42,6 +44,10 @@ public record TeacherForm(String name, List<OpenTime> otherTimes) {
         return new TeacherForm(
                 useCases.timetable().teacher(resource, session),
                 reader.role().runsDesk() ? times.besides(reader, resource, session) : List.of());
+    }
+
+    public static SavedValues saved(Page page, String teacher) {
+        return new SavedValues(page, "teacher").field("teacher", page.text("setting.teacher"), teacher);
     }
 
     public String value(OpenTime time) {

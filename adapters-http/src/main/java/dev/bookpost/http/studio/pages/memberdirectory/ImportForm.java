@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.bookpost.application.studio.importing.ImportChoices;
 import dev.bookpost.application.studio.importing.ImportChoices.Answer;
 import dev.bookpost.application.studio.importing.ImportChoices.Question;
+import dev.bookpost.application.studio.importing.ImportPlan;
 import dev.bookpost.http.studio.csv.ColumnMeaning;
 import dev.bookpost.http.studio.csv.CsvTable;
 import dev.bookpost.http.studio.csv.DateOrder;
@@ -17,15 +18,21 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The choices on the import preview. A missing field has the value that the first preview shows. */
 @NullMarked
-public record ImportForm(Form form, CsvTable table) {
+public record ImportForm(Form form, EncodingChoice encoding, CsvTable table) {
     private static final Pattern LINE_FIELD = Pattern.compile("line(\\d{1,9})");
 
     private static final Pattern PASS_FIELD = Pattern.compile("pass(\\d{1,9})");
+
+    static ImportForm of(EncodingChoice encoding) {
+        Form form = encoding.hasChanged() ? new Form(encoding.form().page(), Map.of(), null) : encoding.form();
+        return new ImportForm(form, encoding, new CsvTable(encoding.text()));
+    }
 
     public ColumnMeaning meaning(CsvTable.Column column) {
         return option("column" + column.number(), List.of(ColumnMeaning.values()))
@@ -65,13 +72,29 @@ public record ImportForm(Form form, CsvTable table) {
 
     /** Identifies the choices that a preview was made with. */
     public String fingerprint() {
-        return UUID.nameUUIDFromBytes((meanings() + " " + dateOrder() + " " + choices()).getBytes(UTF_8))
+        return UUID.nameUUIDFromBytes(
+                        (encoding.chosen() + " " + meanings() + " " + dateOrder() + " " + choices()).getBytes(UTF_8))
                 .toString();
     }
 
     /** Whether the user has seen the effect of these choices. */
     boolean wasPreviewed() {
         return form.typed("seen").equals(fingerprint());
+    }
+
+    /** Identifies the saved members that a plan changes, as they are before it. */
+    public static String changedMembers(ImportPlan plan) {
+        String members = plan.with(ImportPlan.Status.UPDATED).stream()
+                .map(entry -> entry.before().toString())
+                .collect(Collectors.joining());
+        return UUID.nameUUIDFromBytes(members.getBytes(UTF_8)).toString();
+    }
+
+    /** Whether a plan changes other members or values than the preview showed. A repeated import changes none. */
+    boolean isOutdatedBy(ImportPlan plan) {
+        return form.has("changes")
+                && !plan.with(ImportPlan.Status.UPDATED).isEmpty()
+                && !form.typed("changes").equals(changedMembers(plan));
     }
 
     private Map<Integer, ColumnMeaning> meanings() {

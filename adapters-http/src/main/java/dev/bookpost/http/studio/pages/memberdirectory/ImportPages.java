@@ -7,11 +7,12 @@ import dev.bookpost.application.studio.importing.ImportFile;
 import dev.bookpost.application.studio.importing.ImportPlan;
 import dev.bookpost.application.studio.importing.Importer;
 import dev.bookpost.domain.studio.member.Member;
+import dev.bookpost.domain.studio.refusal.Faults;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
 import dev.bookpost.http.studio.csv.CsvExport;
-import dev.bookpost.http.studio.csv.CsvTable;
 import dev.bookpost.http.studio.csv.DateQuestion;
+import dev.bookpost.http.studio.csv.EncodedFile;
 import dev.bookpost.http.studio.csv.MemberCsv;
 import dev.bookpost.http.studio.csv.MemberReader;
 import dev.bookpost.http.studio.pages.Form;
@@ -51,6 +52,9 @@ public record ImportPages(Pages pages) {
     /** A file with the choices that were made for it. The packed file is as the form carries it. */
     private record Submission(byte[] file, String packed, Map<String, List<String>> fields) {}
 
+    /** The page that asks for the encoding of a packed file. */
+    public record EncodingQuestion(EncodingChoice choice, String file) {}
+
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, ctx -> pages.render(ctx, "upload.jte", authorize(ctx)));
         routes.post(PATH, this::submit);
@@ -69,8 +73,12 @@ public record ImportPages(Pages pages) {
         try {
             Submission submission = ctx.isMultipart() ? firstUpload(ctx) : resubmission(ctx);
             Form choices = new Form(form.page(), submission.fields(), null);
-            ImportForm input = new ImportForm(choices, new CsvTable(submission.file()));
-            saveOrPreview(ctx, form, input, submission.packed());
+            EncodingChoice encoding = EncodingChoice.of(choices, new EncodedFile(submission.file()));
+            if (encoding.chosen() == null) {
+                pages.render(ctx, "importencoding.jte", new EncodingQuestion(encoding, submission.packed()));
+            } else {
+                saveOrPreview(ctx, form, ImportForm.of(encoding), submission.packed());
+            }
         } catch (Refusal refusal) {
             pages.render(ctx, "upload.jte", form.refused(ctx, refusal));
         }
@@ -88,8 +96,7 @@ public record ImportPages(Pages pages) {
             MemberReader reader = input.reader();
             question = reader.dateQuestion().orElse(null);
             ImportFile file = reader.read(question == null ? null : input.dateOrder());
-            if (saving && input.wasPreviewed()) {
-                importer.save(actor, file, input.choices(), query.has("invite"));
+            if (saving && input.wasPreviewed() && save(query, input, file)) {
                 pages.go(ctx, "/studio/members?done=imported");
                 return;
             }
@@ -102,6 +109,28 @@ public record ImportPages(Pages pages) {
                 ctx,
                 "importpreview.jte",
                 new ImportPreview(form, input, packed, question, plan, query.count("page"), unsaved));
+    }
+
+    /** Returns false, and saves nothing, if it would overwrite a change that the preview did not show. */
+    private boolean save(Form query, ImportForm input, ImportFile file) {
+        try {
+            pages.useCases()
+                    .importer()
+                    .save(
+                            pages.member(query.page()),
+                            file,
+                            input.choices(),
+                            query.has("invite"),
+                            plan -> new Faults()
+                                    .unless(!input.isOutdatedBy(plan), "changes", "fault.seen")
+                                    .refuse());
+            return true;
+        } catch (Refusal refusal) {
+            if (!refusal.faults().containsKey("changes")) {
+                throw refusal;
+            }
+            return false;
+        }
     }
 
     private static Submission firstUpload(Context ctx) throws IOException, ServletException {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param form has the errors of the file, if there are any
  * @param file the packed file
  * @param plan null if the file has errors
- * @param unsaved whether the user tried to save choices that had not been previewed
+ * @param unsaved whether the user tried to save something that had not been previewed
  */
 @NullMarked
 public record ImportPreview(
@@ -57,6 +57,10 @@ public record ImportPreview(
 
     private Stream<ImportPlan.Entry> entries() {
         return plan == null ? Stream.empty() : plan.entries().stream();
+    }
+
+    public String whyUnsaved() {
+        return form.page().text(input.wasPreviewed() ? "import.outdated" : "import.unsaved");
     }
 
     public int pageCount() {

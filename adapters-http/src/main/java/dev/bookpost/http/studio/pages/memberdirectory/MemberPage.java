@@ -14,18 +14,23 @@ import dev.bookpost.domain.studio.booking.Visit;
 import dev.bookpost.domain.studio.changepolicy.Register;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.member.Role;
+import dev.bookpost.domain.studio.pass.Pass;
 import dev.bookpost.domain.studio.refusal.Faults;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.refusal.Refusal.Code;
+import dev.bookpost.domain.studio.text.Typed;
 import dev.bookpost.http.studio.pages.Form;
 import dev.bookpost.http.studio.pages.FormRoute;
 import dev.bookpost.http.studio.pages.Look;
+import dev.bookpost.http.studio.pages.Page;
 import dev.bookpost.http.studio.pages.Pages;
 import dev.bookpost.http.studio.pages.PassRow;
+import dev.bookpost.http.studio.pages.SavedValues;
 import dev.bookpost.http.studio.pages.booking.BookingPages.Booked;
 import dev.bookpost.http.studio.pages.booking.ResourcePages;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -62,6 +67,14 @@ public record MemberPage(Pages pages) {
                     : form.page().isForOperator();
         }
 
+        public SavedValues savedProfile() {
+            return saved(form.page(), member);
+        }
+
+        public SavedValues savedPass(PassRow row) {
+            return saved(row);
+        }
+
         public List<Resource> resourcesForNewPass() {
             return resources.stream().filter(this::takesPasses).toList();
         }
@@ -89,7 +102,9 @@ public record MemberPage(Pages pages) {
 
         /** Returns the form that edits this pass: as it was refused, or else with the present terms. */
         public Form editForm(PassRow row) {
-            return isOpen(row) && !form.faults().isEmpty() ? form : Form.showing(form.page(), row.pass());
+            return isOpen(row) && !form.faults().isEmpty()
+                    ? savedPass(row).refill(form)
+                    : Form.showing(form.page(), row.pass());
         }
 
         /** Whether a link or a refused edit is about this pass. */
@@ -109,7 +124,7 @@ public record MemberPage(Pages pages) {
         Member member = useCases.accounts().get(reader, ResourcePages.id(ctx));
 
         return new View(
-                form,
+                saved(form.page(), member).refill(form),
                 member,
                 useCases.directory().ownsAddress(member),
                 useCases.directory().canInvite(member),
@@ -117,6 +132,24 @@ public record MemberPage(Pages pages) {
                 useCases.resources().all(reader),
                 useCases.waitlists().list(reader, new Filter(null, null, member.id(), null, null)),
                 history(form, member));
+    }
+
+    private static SavedValues saved(Page page, Member member) {
+        return new SavedValues(page, "member").profileOf(member).field("email", page.text("email"), member.emailText());
+    }
+
+    private static SavedValues saved(PassRow row) {
+        Page page = row.page();
+        Pass pass = row.pass();
+        return new SavedValues(page, row.id())
+                .field("visits", page.text("pass.visits.total"), pass.visits())
+                .field("validFrom", page.text("setting.from"), pass.validFrom())
+                .field("validUntil", page.text("setting.to"), pass.validUntil())
+                .choice(
+                        "resourceIds",
+                        page.text("seen.resources"),
+                        pass.resourceIds().stream().map(UUID::toString).toList(),
+                        row.resourceNames());
     }
 
     private History history(Form form, Member member) {
@@ -149,11 +182,26 @@ public record MemberPage(Pages pages) {
         UUID id = ResourcePages.id(ctx);
         String action = form.typed("action");
         switch (action) {
-            case "save" -> useCases.directory().edit(actor, id, ctx.formParam("email"), form.profile());
+            case "save" ->
+                useCases.directory()
+                        .edit(
+                                actor,
+                                id,
+                                ctx.formParam("email"),
+                                form.profile(),
+                                present -> saved(form.page(), present).requireSeen(form));
             case "invite" -> useCases.directory().invite(actor, id);
-            case "issue" -> useCases.passes().issue(actor, id, pass(form, List.of()), form.key());
+            case "issue" -> {
+                Access.toRunDesk(actor);
+                askIfExpired(form, null);
+                useCases.passes().issue(actor, id, pass(form, List.of()), form.key());
+            }
             case "edit" ->
-                useCases.passes().edit(actor, id, form.id("pass"), present -> pass(form, present.resourceIds()));
+                useCases.passes().edit(actor, id, form.id("pass"), present -> {
+                    saved(new PassRow(form.page(), present, List.of())).requireSeen(form);
+                    askIfExpired(form, present.validUntil());
+                    return pass(form, present.resourceIds());
+                });
             case "revoke" -> useCases.passes().revoke(actor, id, form.id("pass"));
             case "leave" -> useCases.waitlists().leave(actor, form.id("entry"));
             case "erase" -> {
@@ -163,6 +211,17 @@ public record MemberPage(Pages pages) {
             default -> throw new Refusal(Code.INVALID_REQUEST);
         }
         return "/studio/members/" + id + "?done=" + (action.equals("invite") ? "invited" : "saved");
+    }
+
+    /** A new last day in the past is probably a mistyped year, but can be meant, for example to record an earlier visit. */
+    private static void askIfExpired(Form form, @Nullable LocalDate saved) {
+        String typed = form.typed("validUntil");
+        LocalDate today = form.page().today();
+        LocalDate lastDay = new Faults().read("validUntil", typed, today, "fault.date", Typed::day);
+        boolean isMeant = lastDay.equals(saved) || form.typed("expired").equals(typed);
+        new Faults()
+                .unless(!lastDay.isBefore(today) || isMeant, "expired", "fault.pass.expired")
+                .refuse();
     }
 
     /** A form without the list of resources keeps the present ones. */

@@ -8,15 +8,19 @@ import dev.bookpost.application.studio.resource.Branding;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.profile.Colour;
 import dev.bookpost.domain.studio.profile.MailWords;
+import dev.bookpost.domain.studio.profile.Studio;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.text.Texts;
 import dev.bookpost.http.studio.pages.Form;
 import dev.bookpost.http.studio.pages.Page;
 import dev.bookpost.http.studio.pages.Pages;
+import dev.bookpost.http.studio.pages.SavedValues;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.UploadedFile;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -45,6 +49,28 @@ public record BrandPages(Pages pages) {
      */
     public record Editor(Form form, String mail, Locale locale, MailWords words, String done) {
 
+        public SavedValues savedWords(Studio studio) {
+            Page page = form.page();
+            MailWords saved = studio.words(mail, locale);
+            return new SavedValues(page, "words")
+                    .field("subject", page.text("texts.subject"), saved.subject())
+                    .field("first", page.text("texts.first"), saved.first())
+                    .field("second", page.text("texts.second"), saved.second());
+        }
+
+        public SavedValues savedLook(Studio studio) {
+            Page page = form.page();
+            String logo = requireNonNullElse(studio.brand().logo(), "");
+            SavedValues values = new SavedValues(page, "look")
+                    .field("colour", page.text("look.colour"), studio.brand().colour().code())
+                    .choice("logo", page.text("look.logo"), List.of(logo), logo.isEmpty() ? "" : page.text("seen.logo"));
+            Texts.LANGUAGES.forEach(language -> values.field(
+                    "footer." + language.getLanguage(),
+                    page.text("look.footer", language.getDisplayLanguage(page.texts().locale())),
+                    studio.brand().footer().byLanguage().get(language.getLanguage())));
+            return values;
+        }
+
         public static String link(String mail, Locale locale) {
             return "?mail=" + mail + "&lang=" + locale.getLanguage();
         }
@@ -62,12 +88,15 @@ public record BrandPages(Pages pages) {
                 .filter(any -> any.getLanguage().equals(ctx.queryParam("lang")))
                 .findFirst()
                 .orElse(page.texts().locale());
-        MailWords now = page.studio().words(mail, locale);
-        MailWords words = new MailWords(
-                form.typedOr("subject", now.subject()), form.typedOr("first", now.first()),
-                form.typedOr("second", now.second()));
+        MailWords words = typed(form, page.studio().words(mail, locale));
         String done = form.typedOr("do", requireNonNullElse(ctx.queryParam("done"), ""));
         return new Editor(form, mail, locale, words, done);
+    }
+
+    private static MailWords typed(Form form, MailWords now) {
+        return new MailWords(
+                form.typedOr("subject", now.subject()), form.typedOr("first", now.first()),
+                form.typedOr("second", now.second()));
     }
 
     private void preview(Context ctx) {
@@ -86,10 +115,11 @@ public record BrandPages(Pages pages) {
         String button = form.typed("do");
         try {
             switch (button) {
-                case "save" -> branding().write(operator, mail, locale, editor.words());
+                case "save" -> branding().write(
+                        operator, mail, locale, editor.words(), present -> editor.savedWords(present).requireSeen(form));
                 case "reset" -> Access.toChange(operator); // nothing is lost until the original text is saved
                 case "test" -> branding().test(operator, mail, locale, editor.words());
-                case "look" -> changeLook(ctx, operator, form);
+                case "look" -> changeLook(ctx, operator, editor);
                 default -> throw new Refusal(Map.of("logo", "fault.logo")); // too large to be read: a photograph
             }
             if (button.equals("test") || button.equals("reset")) {
@@ -102,18 +132,34 @@ public record BrandPages(Pages pages) {
             if (refusal.faults().isEmpty()) {
                 throw refusal;
             }
-            pages.render(ctx, "brand.jte", new Editor(form.refused(ctx, refusal), mail, locale, editor.words(), ""));
+            Studio studio = form.page().studio();
+            Form refilled = editor.savedLook(studio).refill(
+                    editor.savedWords(studio).refill(form.refused(ctx, askingForLogoAgain(ctx, refusal))));
+            pages.render(ctx, "brand.jte", new Editor(refilled, mail, locale, typed(refilled, editor.words()), ""));
         }
     }
 
-    private void changeLook(Context ctx, Member operator, Form form) throws IOException {
+    /** A page cannot give a chosen file back. */
+    private static Refusal askingForLogoAgain(Context ctx, Refusal refusal) {
+        UploadedFile logo = refusal.faults().containsKey("logo") ? null : ctx.uploadedFile("logo");
+        if (logo == null || logo.size() == 0) {
+            return refusal;
+        }
+        Map<String, String> faults = new LinkedHashMap<>(refusal.faults());
+        faults.put("logo", "fault.logo.again");
+        return new Refusal(refusal.code(), faults, List.of());
+    }
+
+    private void changeLook(Context ctx, Member operator, Editor editor) throws IOException {
+        Form form = editor.form();
         UploadedFile logo = ctx.uploadedFile("logo");
         byte[] unchanged = form.typed("noLogo").isEmpty() ? null : new byte[0];
         branding().changeLook(
                 operator, form.typed("colour"),
                 Texts.LANGUAGES.stream().map(Locale::getLanguage)
                         .collect(toMap(language -> language, language -> form.typed("footer." + language))),
-                logo == null || logo.size() == 0 ? unchanged : logo.content().readAllBytes());
+                logo == null || logo.size() == 0 ? unchanged : logo.content().readAllBytes(),
+                present -> editor.savedLook(present).requireSeen(form));
     }
 
     private Branding branding() {

@@ -1,7 +1,6 @@
 package dev.bookpost.http.studio.pages.settings;
 
 import static dev.bookpost.domain.studio.text.Localized.NONE;
-import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.toMap;
 
 import dev.bookpost.application.studio.access.Access;
@@ -23,7 +22,6 @@ import dev.bookpost.domain.studio.hours.OpeningHours;
 import dev.bookpost.domain.studio.hours.TimeRules;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.profile.Studio;
-import dev.bookpost.domain.studio.refusal.Faults;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.timetable.ScheduleRepository.Successor;
@@ -31,6 +29,7 @@ import dev.bookpost.http.studio.pages.ClassListLink;
 import dev.bookpost.http.studio.pages.Form;
 import dev.bookpost.http.studio.pages.Page;
 import dev.bookpost.http.studio.pages.Pages;
+import dev.bookpost.http.studio.pages.SavedValues;
 import dev.bookpost.http.studio.pages.booking.ResourcePages;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -86,7 +85,7 @@ public record SettingsPages(Pages pages) {
      * @param resources all of the studio; before them the one that is set up, without an id if it is new
      */
     public record Settings(
-            Form form, String saved, List<Closed> closures, List<Closed> studioClosures, List<Resource> resources,
+            Form form, SavedValues values, String saved, List<Closed> closures, List<Closed> studioClosures, List<Resource> resources,
             LeftBehind leftBehind) {
 
         /** The teachers or rooms that resources already name. */
@@ -142,8 +141,9 @@ public record SettingsPages(Pages pages) {
         Page page = pages.page(ctx);
         Member reader = pages.member(page);
         Studio studio = page.studio();
+        SavedValues values = SavedSettings.of(page, StudioForm.of(studio));
         pages.render(ctx, "studiosettings.jte", new Settings(
-                requireNonNullElse(refused, Form.showing(page, StudioForm.of(studio))), ctx.queryParam("saved"),
+                refused == null ? Form.showing(page, StudioForm.of(studio)) : values.refill(refused), values, ctx.queryParam("saved"),
                 resources().closed(reader, null, studio.closures(), studio.zone()), List.of(),
                 resources().all(reader), LeftBehind.NOTHING));
     }
@@ -154,8 +154,9 @@ public record SettingsPages(Pages pages) {
         Member reader = pages.member(page);
         Resource resource = isNew(ctx) ? example(page.studio()) : resources().get(ResourcePages.id(ctx));
         TimeRules rules = resource.ownRules();
+        SavedValues values = SavedSettings.of(page, ResourceForm.of(resource));
         pages.render(ctx, "resourcesettings.jte", new Settings(
-                requireNonNullElse(refused, showing(page, resource)), ctx.queryParam("saved"),
+                refused == null ? showing(page, ResourceForm.of(resource)) : values.refill(refused), values, ctx.queryParam("saved"),
                 resources().closed(reader, resource.id(), rules.closures(), rules.zone()),
                 isNew(ctx) ? List.of() : resources().closed(reader, resource.id(), page.studio().closures(), rules.zone()),
                 Stream.concat(Stream.of(resource), resources().all(reader).stream()).toList(),
@@ -226,9 +227,13 @@ public record SettingsPages(Pages pages) {
         return ClassListLink.path(during.resourceId(), new Slot(during.from(), during.to()));
     }
 
-    /** Who sends an old page must not undo unseen what others have saved. */
-    private static <T> T seen(Form form, T present) {
-        new Faults().unless(form.typed("seen").equals("" + present.hashCode()), "seen", "fault.seen").refuse();
+    private static StudioForm seen(Form form, StudioForm present) {
+        SavedSettings.of(form.page(), present).requireSeen(form);
+        return present;
+    }
+
+    private static ResourceForm seen(Form form, ResourceForm present) {
+        SavedSettings.of(form.page(), present).requireSeen(form);
         return present;
     }
 
@@ -250,11 +255,10 @@ public record SettingsPages(Pages pages) {
                 studio.zone(), new OpeningHours(hours), DayRange.UNLIMITED, List.of(), List.of(60), 60, 0, 1, 30, false), Requirements.NONE);
     }
 
-    static Form showing(Page page, Resource resource) {
-        ResourceForm present = ResourceForm.of(resource);
+    static Form showing(Page page, ResourceForm present) {
         Form form = Form.showing(page, present);
-        form.fields().put("holdTime", List.of(hours(resource.holdTime())));
-        form.fields().put("reminderLead", List.of(hours(resource.reminderLead())));
+        form.fields().put("holdTime", List.of(hours(Duration.parse(present.holdTime()))));
+        form.fields().put("reminderLead", List.of(hours(Duration.parse(present.reminderLead()))));
         if (present.hours() == null) { // always open; empty fields would close it
             OpeningHours.DAYS.forEach(day -> form.fields().put("hours." + day, List.of("00:00-24:00")));
         }

@@ -8,11 +8,13 @@ import dev.bookpost.application.studio.resource.ResourceForm;
 import dev.bookpost.application.studio.resource.StudioForm;
 import dev.bookpost.domain.outbox.actionlog.LoggedAction;
 import dev.bookpost.domain.outbox.providers.ProviderCheck;
+import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.refusal.Refusal;
 import dev.bookpost.http.studio.pages.Form;
 import dev.bookpost.http.studio.pages.Page;
 import dev.bookpost.http.studio.pages.Pages;
+import dev.bookpost.http.studio.pages.SavedValues;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.List;
@@ -43,6 +45,10 @@ public record SetupPages(Pages pages) {
     public record View(Step step, Form form, @Nullable ProviderCheck test) {
         public String text(String suffix) {
             return form.page().text("setup." + step + suffix);
+        }
+
+        public SavedValues savedStudio() {
+            return saved(form, StudioForm.of(form.page().studio()));
         }
 
         public boolean testPassed() {
@@ -93,7 +99,8 @@ public record SetupPages(Pages pages) {
                 case EMAIL -> sendTest(ctx, form);
             }
         } catch (Refusal refusal) {
-            if (refusal.code() != Refusal.Code.INVALID_REQUEST) {
+            if (refusal.code() != Refusal.Code.INVALID_REQUEST
+                    && refusal.faults().isEmpty()) {
                 throw refusal;
             }
             pages.render(ctx, "setup.jte", new View(step, form.refused(ctx, refusal), null));
@@ -130,10 +137,22 @@ public record SetupPages(Pages pages) {
         }
     }
 
+    private static SavedValues saved(Form form, StudioForm studio) {
+        Page page = form.page();
+        return new SavedValues(page, "studio")
+                .field("name", page.text("setting.name"), studio.names().get(language(form)))
+                .field("address", page.text("setting.address"), studio.address().get(language(form)))
+                .field("phone", page.text("setting.phone"), studio.phone())
+                .field("timeZone", page.text("setting.timeZone"), studio.timeZone());
+    }
+
     private void saveStudio(Context ctx, Form form) {
         Member operator = pages.member(form.page());
         StudioDetails details = StudioDetails.read(form);
-        pages.useCases().resources().changeStudio(operator, details::applyTo);
+        pages.useCases().resources().changeStudio(operator, present -> {
+            saved(form, present).requireSeen(form);
+            return details.applyTo(present);
+        });
         // The operator's account was created before the time zone was known.
         pages.useCases().accounts().change(operator, new Profile(null, null, null, details.timeZone(), null));
         pages.go(ctx, Step.RESOURCE.path);
@@ -143,10 +162,10 @@ public record SetupPages(Pages pages) {
         Form complete = resourceDefaults(form.page());
         complete.fields().putAll(form.fields());
         complete.fields().put("names." + language(form), List.of(form.typed("name")));
-        ResourceForm example = ResourceForm.of(SettingsPages.example(form.page().studio()));
-        pages.useCases()
-                .resources()
-                .addOrReplace(pages.member(form.page()), form.key(), new ResourceFields(complete).read(example));
+        Resource example = SettingsPages.example(form.page().studio());
+        ResourceForm added = new ResourceFields(complete).read(ResourceForm.of(example));
+        new SaveWarnings(form).check(example, added);
+        pages.useCases().resources().addOrReplace(pages.member(form.page()), form.key(), added);
         pages.go(ctx, Step.EMAIL.path);
     }
 
@@ -171,7 +190,7 @@ public record SetupPages(Pages pages) {
     }
 
     private static Form resourceDefaults(Page page) {
-        Form form = SettingsPages.showing(page, SettingsPages.example(page.studio()));
+        Form form = SettingsPages.showing(page, ResourceForm.of(SettingsPages.example(page.studio())));
         form.fields().remove("archived"); // a checkbox, so any value would turn it on
         return form;
     }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
     private final SpiedSenders spies;
     private final OptionHeaders options;
     private final Class<?> outboxType;
+    private final SingletonSupplier<List<MessageStep>> customizers;
 
     /** Looked up late, because the outbox needs the sender's settings first. */
     private final SingletonSupplier<Consumer<EmailBatch>> outbox;
@@ -64,13 +66,15 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
             ConfigurableListableBeanFactory beans,
             OutboxProperties properties,
             OutboxBean<?> outboxBean,
+            Supplier<List<MessageStep>> customizers,
             InstantSource clock) {
         this.beans = beans;
         outbox = SingletonSupplier.of(() -> outboxBean.lookUp(beans));
+        this.customizers = SingletonSupplier.of(customizers);
         outboxType = outboxBean.type();
         replacesSender = properties.mailSender();
         chosenName = properties.mailSenderBean();
-        options = OptionHeaders.of(properties.expireAfter(), clock);
+        options = OptionHeaders.of(properties.expireAfter(), this.customizers, clock);
         spies = new SpiedSenders(
                 new BeanUsage(beans),
                 properties.capturesAll() || properties.allowedRecipients() != null,
@@ -284,6 +288,7 @@ public final class MailSenders implements BeanPostProcessor, PriorityOrdered, Sm
 
     private void finish(String name, OutboxMailSender queueing) {
         outbox.obtain();
+        customizers.obtain();
         if (queueing.hasChanged()) {
             throw new OutboxSetupException(
                     "The settings of the mail sender '" + name

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
@@ -24,17 +25,21 @@ import org.springframework.util.Assert;
  * Turns a message's {@code X-Bookpost-*} headers into the options of its email.
  *
  * @param defaultExpiry for a message that names none
+ * @param customizers gives what may add such headers. They are looked up late, because they may depend on the mail sender
  */
 @NullMarked
-record OptionHeaders(@Nullable Duration defaultExpiry, InstantSource clock) {
+record OptionHeaders(@Nullable Duration defaultExpiry, Supplier<List<MessageStep>> customizers, InstantSource clock) {
 
     private static final String PREFIX = "x-bookpost-";
 
     /** Takes the value of {@code bookpost.outbox.expire-after}. */
-    static OptionHeaders of(@Nullable String expireAfter, InstantSource clock) {
+    static OptionHeaders of(
+            @Nullable String expireAfter, Supplier<List<MessageStep>> customizers, InstantSource clock) {
         try {
             return new OptionHeaders(
-                    expireAfter == null || expireAfter.isBlank() ? null : duration(expireAfter.strip()), clock);
+                    expireAfter == null || expireAfter.isBlank() ? null : duration(expireAfter.strip()),
+                    customizers,
+                    clock);
         } catch (IllegalArgumentException e) {
             throw new OutboxSetupException(
                     "bookpost.outbox.expire-after is invalid: " + e.getMessage() + ".",
@@ -44,6 +49,9 @@ record OptionHeaders(@Nullable Duration defaultExpiry, InstantSource clock) {
 
     /** Returns the email without those headers. The message keeps them, because the application may send it again. */
     OutgoingEmail toEmail(MimeMessage message) throws IOException, MessagingException {
+        for (MessageStep customizer : customizers.get()) {
+            customizer.apply(message);
+        }
         List<Header> options = Collections.list(message.getAllHeaders()).stream()
                 .filter(header ->
                         nameOf(header).startsWith(PREFIX) && !nameOf(header).equals(PREFIX + "id"))

@@ -63,6 +63,13 @@ final class CallerOutcome implements TransactionSynchronization {
     }
 
     @Override
+    public void beforeCompletion() {
+        if (AbortedTransaction.isCurrent()) {
+            isCommitted.complete(false);
+        }
+    }
+
+    @Override
     public void afterCompletion(int status) {
         TransactionStates.Ending ending = TransactionStates.currentEnding().orElse(null);
         if (ending == null || status == STATUS_COMMITTED) {

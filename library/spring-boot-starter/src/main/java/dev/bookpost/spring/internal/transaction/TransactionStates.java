@@ -8,11 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -62,6 +64,15 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
                 .map(holder -> BY_HOLDER.get().getOrDefault(holder, State.UNKNOWN))
                 .toList();
         return states.contains(State.ENDED) && !states.contains(State.OPEN);
+    }
+
+    /** Returns the connections on this thread, except those of a transaction around the innermost one. */
+    static Stream<ConnectionHolder> holdersOfInnermost() {
+        List<TransactionSynchronization> innermost = TransactionSynchronizationManager.getSynchronizations();
+        return TransactionSynchronizationManager.getResourceMap().values().stream()
+                .filter(ConnectionHolder.class::isInstance)
+                .filter(holder -> !BY_HOLDER.get().containsKey(holder) || innermost.contains(new End(holder)))
+                .map(ConnectionHolder.class::cast);
     }
 
     @Override

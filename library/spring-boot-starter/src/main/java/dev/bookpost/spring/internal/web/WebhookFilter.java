@@ -23,8 +23,8 @@ import org.springframework.core.Ordered;
  * Answers the providers' webhooks. It is a filter, so that it runs before Spring Security, which would ask for a
  * login or a CSRF token. The outbox authenticates these requests itself.
  *
- * <p>An application may have served {@code /webhooks/sendgrid} itself since before the outbox knew SendGrid. So unless the outbox has the
- * secret of such a provider, its requests pass through unread. The paths of the providers with an API have always been ours.
+ * <p>An application that sends over SMTP may serve {@code /webhooks/sendgrid} itself. So unless the outbox has the secret of such a
+ * provider, its requests pass through unread. The paths of the providers with an API are always the outbox's.
  */
 @NullMarked
 public final class WebhookFilter implements Filter, Ordered {

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.contents.NewMail;
+import dev.bookpost.domain.outbox.events.EventRepository;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
 import dev.bookpost.domain.outbox.origins.Origin;
@@ -260,6 +261,11 @@ class DatabaseOrRowTest {
         @Override
         public OutboxRepository ofOrigins(Set<Origin> origins) {
             return this;
+        }
+
+        @Override
+        public EventRepository events() {
+            return store.events();
         }
 
         @Override

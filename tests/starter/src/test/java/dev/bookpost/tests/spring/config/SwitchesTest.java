@@ -35,7 +35,6 @@ class SwitchesTest {
 
     private static final Map<String, List<String>> BEANS = Map.of(
             "enabled", List.of("bookpostMailOutbox"),
-            "dispatch", List.of("bookpostOutboxLifecycle"),
             "mail-sender", List.of("bookpostMailSender", "mailHealthIndicator"),
             "tracing", List.of("bookpostOutboxTracing"),
             "webhooks", List.of("bookpostWebhookFilter"),

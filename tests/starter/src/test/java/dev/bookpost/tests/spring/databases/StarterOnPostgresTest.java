@@ -78,6 +78,12 @@ class StarterOnPostgresTest {
                         contexts.get(kind), "perform pg_terminate_backend(pg_backend_pid())", "SENT");
             });
         }
+
+        @ParameterizedTest
+        @EnumSource(TransactionHost.Kind.class)
+        void a_commit_that_postgresql_turns_into_a_rollback_sends_nothing(TransactionHost.Kind kind) {
+            assertThatNoException().isThrownBy(() -> Rollbacks.checkSwallowedError(contexts.get(kind)));
+        }
     }
 
     @Nested

@@ -144,6 +144,20 @@ public class Rollbacks {
         throw new IllegalStateException("The commit has succeeded");
     }
 
+    /** PostgreSQL turns the commit into a rollback if any statement has failed, and its driver reports success. */
+    public static void checkSwallowedError(ApplicationContext context) {
+        Run run = new Run(context, RollbackCase.values()[0]);
+        run.commit(() -> {
+            run.async(run::send).join();
+            try {
+                run.jdbc.execute("select 1 / 0");
+            } catch (DataAccessException swallowed) {
+                run.async(run::send).join();
+            }
+        });
+        run.await("ROLLED_BACK ROLLED_BACK");
+    }
+
     /** The steps of which a case is made. Its emails go to an address of its own. */
     static final class Run {
 

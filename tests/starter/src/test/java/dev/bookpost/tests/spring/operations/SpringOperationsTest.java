@@ -13,6 +13,7 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutboxEvent;
+import dev.bookpost.spring.MessageCustomizer;
 import dev.bookpost.testkit.RecordEmails;
 import dev.bookpost.testkit.RecordingGateway;
 import dev.bookpost.tests.Eventually;
@@ -31,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
@@ -46,6 +48,7 @@ import org.springframework.boot.actuate.endpoint.jmx.annotation.JmxEndpointDisco
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.MimeMailMessage;
 import org.springframework.test.annotation.DirtiesContext;
@@ -232,6 +235,29 @@ public class SpringOperationsTest extends SpringHost {
         assertThat(call("act", Map.of("action", "resend", "id", id))).startsWith("{done=true, id=");
         assertThat(outbox.sendDue()).isOne();
         assertThat(provider.accepted).noneMatch(sent -> sent.source().contains("Sensitive"));
+    }
+
+    private record Marker(int getOrder, String word) implements MessageCustomizer, Ordered {
+        @Override
+        public void customize(MimeMessage message) throws MessagingException {
+            String before = Objects.toString(message.getHeader("X-Bookpost-Reference", null), "");
+            message.setHeader("X-Bookpost-Reference", before + word);
+        }
+    }
+
+    @Test
+    void customizers_give_options_in_their_order_also_to_a_simple_message() {
+        start(
+                pool,
+                beans -> {
+                    beans.registerBean("late", MessageCustomizer.class, () -> new Marker(2, "42"));
+                    beans.registerBean("early", MessageCustomizer.class, () -> new Marker(1, "reset:"));
+                },
+                "bookpost.outbox.dispatch=false");
+
+        context.getBean(JavaMailSender.class).send(message(ANN));
+
+        assertThat(outbox.findByReference("reset:42")).hasSize(1);
     }
 
     @Test

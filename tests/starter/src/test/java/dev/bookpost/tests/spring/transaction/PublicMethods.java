@@ -37,7 +37,7 @@ public final class PublicMethods {
     /** Values, settings, callbacks, and types that only forward to one that is tested. */
     private static final String WITHOUT_OWN_SQL =
             "EmailFilter|KafkaTransport|MailServer(Source)?|OutgoingEmail|Outbox(Actions|Event|Listener|Metrics|Tracing)"
-                    + "|ResendResult|.*Exception|MailOutbox(AutoConfiguration|Customizer)?|JdkConsoleHandler";
+                    + "|MessageCustomizer|ResendResult|.*Exception|MailOutbox(AutoConfiguration|Customizer)?|JdkConsoleHandler";
 
     private PublicMethods() {}
 

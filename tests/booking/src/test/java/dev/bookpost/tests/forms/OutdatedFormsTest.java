@@ -1,0 +1,190 @@
+package dev.bookpost.tests.forms;
+
+import static dev.bookpost.tests.forms.EveryForm.fill;
+import static dev.bookpost.tests.forms.Stage.OTHER_PROCESS;
+import static dev.bookpost.tests.forms.Stage.STUDIO;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.tests.Client.Answer;
+import dev.bookpost.tests.booking.TestStudio;
+import dev.bookpost.tests.memberdirectory.ImportBrowser;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** No form overwrites a change that its sender has not seen. */
+@Tag("slow")
+class OutdatedFormsTest {
+    private static final String EVERY_EDIT = "dev.bookpost.tests.forms.EveryEdit#all";
+    private static final String REFUSED = "changed since you opened this page";
+
+    /** These type nothing: a time or a mark is chosen with a button. */
+    private static final Set<String> BUTTONS = Set.of("start", "mark");
+
+    private static String name(String change) {
+        return change.replaceFirst("=.*", "");
+    }
+
+    @ParameterizedTest
+    @MethodSource(EVERY_EDIT)
+    void the_second_of_two_is_told_what_has_changed_and_loses_nothing(EveryEdit.Edit edit) {
+        PageForm opened = edit.form().open().apply(new Stage());
+        String first = EveryEdit.numbered(edit.first());
+        String second = EveryEdit.numbered(edit.second());
+        PageForm outdated = fill(opened.openAgain(), edit.button(), second);
+        fill(opened, edit.button(), first).send().expect(303);
+        Map<String, String> saved = Stage.contents();
+
+        Answer answer = outdated.sendTo(OTHER_PROCESS.visitor.url()).expect(409);
+
+        assertThat(Stage.contents()).isEqualTo(saved);
+        assertThat(answer.response().body()).containsOnlyOnce(REFUSED).contains(edit.told());
+        PageForm back = outdated.in(answer);
+        Stream.of(second, name(first).equals(name(second)) ? "" : first)
+                .filter(change -> change.matches(".+=.+") && !BUTTONS.contains(name(change)))
+                .forEach(change -> assertThat(back.values()).contains(change));
+        fill(back, edit.button(), second).send().expect(303);
+    }
+
+    @ParameterizedTest
+    @MethodSource(EVERY_EDIT)
+    void two_who_save_the_same_change_both_succeed(EveryEdit.Edit edit) {
+        PageForm opened = edit.form().open().apply(new Stage());
+        String change = EveryEdit.numbered(edit.first());
+
+        Stream.of(opened, opened.openAgain())
+                .forEach(form -> fill(form, edit.button(), change).send().expect(303));
+    }
+
+    @ParameterizedTest
+    @MethodSource(EVERY_EDIT)
+    void of_two_different_changes_at_the_same_moment_one_is_refused(EveryEdit.Edit edit) {
+        PageForm opened = edit.form().open().apply(new Stage());
+        PageForm first = fill(opened, edit.button(), EveryEdit.numbered(edit.first()));
+        PageForm second = fill(opened.openAgain(), edit.button(), EveryEdit.numbered(edit.second()));
+        boolean secondChangesNothing =
+                edit.second().isEmpty() && !name(edit.first()).equals("start");
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var other = CompletableFuture.supplyAsync(() -> second.sendTo(OTHER_PROCESS.visitor.url()), threads);
+            int status = first.send().status();
+
+            if (secondChangesNothing) {
+                assertThat(status).isEqualTo(303);
+                assertThat(other.join().status()).isIn(303, 409);
+            } else {
+                assertThat(List.of(status, other.join().status()))
+                        .containsOnlyOnce(303)
+                        .containsAnyOf(409, 412);
+            }
+        }
+    }
+
+    @Test
+    void every_form_that_sends_what_it_showed_is_listed_as_an_edit() {
+        List<String> guarded = EveryForm.all().stream()
+                .filter(each ->
+                        each.open().apply(new Stage()).values().stream().anyMatch(value -> value.startsWith("seen=")))
+                .map(EveryForm.Case::toString)
+                .toList();
+
+        // These share an edit's template, apart from cancelling, which has a test below.
+        Stream<String> others =
+                Stream.of("cancel: cancel", "cancel: leave a course", "settings: new resource", "brand: test email");
+        assertThat(guarded)
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(EveryEdit.all().stream().map(EveryEdit.Edit::toString), others)
+                                .toList());
+    }
+
+    @Test
+    void a_booking_that_was_moved_is_not_cancelled_from_a_page_with_its_old_time() {
+        Stage stage = new Stage();
+        String booking = stage.book();
+        PageForm cancel = stage.member(booking + "/cancel", "lateDates");
+        stage.desk
+                .client()
+                .post("/api" + booking + "/reschedule", TestStudio.times(186, 187))
+                .expect(200);
+
+        Answer answer = cancel.send().expect(409);
+
+        assertThat(answer.response().body()).contains(REFUSED, "8 March");
+        assertThat(STUDIO.column("select status from booking")).containsExactly("CONFIRMED");
+        cancel.in(answer).send().expect(303);
+    }
+
+    @Test
+    void a_visit_that_is_booked_meanwhile_does_not_refuse_the_edit_of_its_pass() {
+        Stage stage = new Stage().edit("'requiresPass': true").withPass("'visits': 10");
+        PageForm form = stage.memberPage("value=\"edit\"").with("action=edit", "visits=12");
+        stage.book();
+
+        form.send().expect(303);
+    }
+
+    @Test
+    void a_form_that_came_back_with_an_error_is_still_outdated() {
+        PageForm opened = new Stage().memberPage("value=\"save\"");
+        PageForm invalid = opened.openAgain().with("action=save", "name=");
+        opened.with("action=save", "phone=010-1").send().expect(303);
+
+        PageForm corrected = invalid.in(invalid.send().expect(400)).with("action=save", "name=Anne");
+
+        corrected.send().expect(409);
+    }
+
+    @Test
+    void a_closure_that_was_added_meanwhile_stays() {
+        Stage stage = new Stage();
+        PageForm form = stage.settings("id=\"settings\"").with("from=2027-04-12");
+        stage.edit("'closures': [{'from': '2027-04-05', 'to': '2027-04-05'}]");
+
+        form.send().expect(303);
+
+        assertThat(STUDIO.column("select jsonb_array_length(closures) from resource"))
+                .containsExactly("2");
+    }
+
+    @Test
+    void an_import_replaces_no_value_that_its_preview_did_not_show() {
+        Stage stage = new Stage();
+        String member = "/api/members/" + stage.ann.member().id();
+        ImportBrowser preview = new ImportBrowser(
+                        stage.desk.client(), "Name,Email,Phone\nAnn," + stage.ann.email() + ",010-1")
+                .save("replace=1");
+        stage.desk.client().send("PATCH", member, "{'phone': '010-2'}").expect(200);
+
+        assertThat(preview.save().text()).contains(REFUSED, "010-2");
+        assertThat(stage.desk.client().get(member).text("phone")).isEqualTo("010-2");
+        assertThat(preview.save().text()).contains("Import complete");
+    }
+
+    @Test
+    void a_refused_form_asks_for_its_logo_again_and_keeps_the_wish_to_remove_one() throws IOException {
+        Stage stage = new Stage();
+        ByteArrayOutputStream png = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(40, 40, BufferedImage.TYPE_INT_RGB), "png", png);
+        PageForm form = stage.staff("/studio/mails", "name=\"colour\"").with("do=look");
+        Map<String, String> footer = Map.of("en", EveryEdit.numbered("Bye #"));
+        STUDIO.useCases.branding().changeLook(stage.desk.member(), "#000000", footer, png.toByteArray(), studio -> {});
+
+        Answer withFile = form.sendWithFile("logo", png.toByteArray()).expect(409);
+        Answer removing = form.with("noLogo=1").send().expect(409);
+
+        assertThat(withFile.response().body()).contains(REFUSED, "Choose the file again");
+        assertThat(removing.response().body()).doesNotContain("Choose the file again");
+        assertThat(form.in(removing).values()).contains("noLogo=1");
+    }
+}
