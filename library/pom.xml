@@ -15,6 +15,8 @@
 
   <properties>
     <module.name/> <!-- Set by the modules that are published. -->
+    <!-- For the modules with Spring configuration. Older Spring versions run on Java 25, but cannot scan its class files. -->
+    <spring.release>21</spring.release>
   </properties>
 
   <build>
@@ -28,7 +30,7 @@
     </resources>
     <pluginManagement>
       <plugins>
-        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
+        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -61,7 +63,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>properties-maven-plugin</artifactId>
-            <version>1.2.1</version>
+            <version>1.5.0</version>
             <executions>
               <execution>
                 <id>api</id>
@@ -74,7 +76,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.8.0</version>
+            <version>1.10.2</version>
             <configuration><pomElements><name>keep</name><description>keep</description></pomElements></configuration>
             <executions><execution><phase>package</phase><goals><goal>flatten</goal></goals></execution></executions>
           </plugin>

@@ -30,8 +30,6 @@ maven() {
   options+=' -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
   selects_collector "${MAVEN_OPTS:-}" || options+=' -XX:+UseParallelGC'
   [ ! -d /sys/kernel/mm/transparent_hugepage ] || options+=' -XX:+UseTransparentHugePages -Xlog:pagesize=off'
-  # Maven's own libraries use features that newer JDKs warn about.
-  [ "$java_version" -lt 24 ] || options+=' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
   (cd "$1" && env -u BOOKPOST_YES -u BOOKPOST_JDK_URL -u BOOKPOST_JDK_DIR MAVEN_OPTS="$options ${MAVEN_OPTS:-}" \
     mvn --batch-mode --threads "${modules_at_once:-2}" --no-transfer-progress -Dstyle.color=never -DskipReservations "${@:2}")
 }
@@ -105,12 +103,11 @@ build() {
 
 # Archives the classes that the service and a command load. If this fails, they only start more slowly.
 train() (
-  port=$((20000 + RANDOM % 10000)) option=ArchiveClassesAtExit deadline=$((SECONDS + 60))
-  [ "$java_version" -lt 25 ] || option=AOTCacheOutput
+  port=$((20000 + RANDOM % 10000)) deadline=$((SECONDS + 60))
   data=$(mktemp -d)
   # The caller's settings are left out: they may name a production database.
   java=(env -i PATH="$PATH" LC_ALL="$utf8_locale" "$JAVA_HOME/bin/java" "${java_options[@]}" -cp "$1/*:$1/lib/*")
-  "${java[@]}" "-XX:$option=$1/service-$java_version" \
+  "${java[@]}" "-XX:AOTCacheOutput=$1/service-$java_version" \
     dev.bookpost.bootstrap.Main serve --embedded --http-port "$port" --data-dir "$data" >"$1/training.log" 2>&1 &
   service=$!
   trap 'kill "$service" 2>/dev/null || true; wait; rm -rf "$data"' EXIT
@@ -122,7 +119,7 @@ train() (
   for path in /health/ready /; do
     (exec 3<>"/dev/tcp/127.0.0.1/$port" && printf 'GET %s HTTP/1.0\r\n\r\n' "$path" >&3 && cat <&3) >/dev/null 2>&1 || true
   done
-  "${java[@]}" "-XX:$option=$1/command-$java_version" "${short_run[@]}" \
+  "${java[@]}" "-XX:AOTCacheOutput=$1/command-$java_version" "${short_run[@]}" \
     dev.bookpost.bootstrap.Main outbox stats --data-dir "$data" >/dev/null 2>&1 || true
 )
 
@@ -131,7 +128,7 @@ train() (
 build_if_outdated() {
   require_jdk
   if is_outdated; then
-    require mvn
+    require_build_tools
     mkdir -p "$runs"
     exec 9>"$runs/lock"
     ! has flock || flock 9 # Concurrent starts share one build. macOS has no flock, so there each makes its own.

@@ -1,12 +1,12 @@
 # Part of the launcher: finds, installs or downloads a JDK.
 
-# Sets JAVA_HOME and java_version if one of the given directories holds JDK 21 or newer.
+# Sets JAVA_HOME and java_version if one of the given directories holds JDK 25 or newer.
 select_jdk() {
   local home
   for home in "$@"; do
     if [ -x "$home/bin/javac" ] && [ -f "$home/release" ]; then
       java_version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$home/release")
-      if [ "${java_version:-0}" -ge 21 ]; then
+      if [ "${java_version:-0}" -ge 25 ]; then
         export JAVA_HOME=$home
         return 0
       fi
@@ -34,9 +34,9 @@ find_jdk() {
 # Prints the system's package of a suitable JDK. Debian 12 has none.
 jdk_package() {
   case $(package_manager) in
-    apt-get) apt-cache search --names-only '^openjdk-(21|25)-jdk-headless$' | sort | sed -n '$s/ .*//p' ;;
-    dnf) dnf -q repoquery --qf '%{name}\n' java-21-openjdk-devel java-25-openjdk-devel | sort | tail -n 1 ;;
-    brew) echo openjdk@21 ;;
+    apt-get) apt-cache search --names-only '^openjdk-25-jdk-headless$' | sed 's/ .*//' ;;
+    dnf) dnf -q repoquery --qf '%{name}\n' java-25-openjdk-devel | tail -n 1 ;;
+    brew) echo openjdk@25 ;;
   esac
 }
 
@@ -46,7 +46,7 @@ temurin_url() {
   case $(uname -m) in
     x86_64) processor=x64 ;;
     arm64 | aarch64) processor=aarch64 ;;
-    *) fail "Cannot download a JDK for $(uname -m). Install JDK 21 or newer and set JAVA_HOME." ;;
+    *) fail "Cannot download a JDK for $(uname -m). Install JDK 25 or newer and set JAVA_HOME." ;;
   esac
   echo "${BOOKPOST_JDK_URL:-https://api.adoptium.net}/v3/binary/latest/25/ga/$system/$processor/jdk/hotspot/normal/eclipse"
 }
@@ -54,8 +54,8 @@ temurin_url() {
 # Adoptium redirects to the latest archive, and publishes its checksum next to it.
 download_jdk() (
   latest=$(temurin_url)
-  advice='Try again, or install JDK 21 or newer and set JAVA_HOME.'
-  confirm 'Bookpost needs JDK 21 or newer, and this system has no package for it.' \
+  advice='Try again, or install JDK 25 or newer and set JAVA_HOME.'
+  confirm 'Bookpost needs JDK 25 or newer, and this system has no package for it.' \
     "This downloads Eclipse Temurin 25 from ${latest%/v3/*} into $cache/jdk."
   require curl
   mkdir -p "$cache/jdk"
@@ -84,10 +84,11 @@ require_jdk() {
   local package
   package=$(jdk_package) || package=''
   if [ -n "$package" ]; then install_packages "$package"; else download_jdk; fi
-  find_jdk || fail 'Could not find JDK 21 or newer. Install one from adoptium.net and set JAVA_HOME.'
+  find_jdk || fail 'Could not find JDK 25 or newer. Install one from adoptium.net and set JAVA_HOME.'
 }
 
 require_build_tools() {
   require_jdk
-  require mvn
+  # Distributions package an older Maven. The build checks the version.
+  has mvn || fail 'Bookpost is built with Maven 3.10 or newer. Get it from maven.apache.org, and put mvn on the PATH.'
 }

@@ -76,7 +76,6 @@ install_packages() {
 
 packages_for() {
   case $(package_manager):$1 in
-    *:mvn) echo maven ;;
     apt-get:chromedriver) echo chromium chromium-driver ;;
     brew:chromedriver) echo google-chrome chromedriver ;;
     *:chromedriver) echo chromium chromedriver ;;

@@ -38,7 +38,7 @@
       <param name="email" if="release.email" expression="${release.email}"/>
     </xslt>
     <xslt in="${folder}/${name}.pom" out="${folder}/${name}.module" style="${publish}/module.xsl">
-      <param name="java" expression="${maven.compiler.release}"/>
+      <param name="java" expression="${java.release}"/>
     </xslt>
     <checksum algorithm="MD5" fileext=".md5"><fileset dir="${folder}"/></checksum>
     <checksum algorithm="SHA-1" fileext=".sha1"><fileset dir="${folder}" excludes="*.md5"/></checksum>

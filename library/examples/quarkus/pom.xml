@@ -7,9 +7,9 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <quarkus.version>3.33.2.1</quarkus.version>
+    <quarkus.version>4.0.2.1</quarkus.version>
   </properties>
 
   <dependencyManagement>
@@ -32,7 +32,7 @@
       <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration><argLine>-Djava.util.logging.manager=org.jboss.logmanager.LogManager --add-opens java.base/java.lang=ALL-UNNAMED</argLine></configuration>
       </plugin>
       <plugin>

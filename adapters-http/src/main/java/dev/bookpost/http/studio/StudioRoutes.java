@@ -165,8 +165,8 @@ public final class StudioRoutes {
         config.http.maxRequestSize = MAX_REQUEST_BYTES;
         config.jetty.multipartConfig.maxTotalRequestSize(BrandPages.MOST_BYTES, SizeUnit.BYTES);
         addFiles(config, "/", "/public");
-        addFiles(config, "/assets/htmx", "/META-INF/resources/webjars/htmx.org/2.0.10");
-        addFiles(config, "/assets/swagger-ui", "/META-INF/resources/webjars/swagger-ui/5.34.1");
+        addFiles(config, "/assets/htmx", "/META-INF/resources/webjars/htmx.org/2.0.11");
+        addFiles(config, "/assets/swagger-ui", "/META-INF/resources/webjars/swagger-ui/5.36.0");
         config.validation.register(UUID.class, UUID::fromString);
         config.validation.register(
                 Instant.class, text -> Faults.readOne("time", text, null, "fault.instant", Typed::instant));

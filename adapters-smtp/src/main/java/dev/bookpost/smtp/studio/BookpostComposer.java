@@ -20,6 +20,7 @@ import dev.bookpost.smtp.outbox.mime.ApplicationComposer;
 import dev.bookpost.smtp.outbox.mime.EmailComposer;
 import dev.bookpost.smtp.outbox.mime.HeaderText;
 import dev.bookpost.smtp.outbox.mime.MessageHeaders;
+import dev.bookpost.smtp.outbox.mime.Recipients;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -37,7 +38,6 @@ import java.util.function.Supplier;
 import org.simplejavamail.api.email.CalendarMethod;
 import org.simplejavamail.api.email.ContentTransferEncoding;
 import org.simplejavamail.api.email.EmailPopulatingBuilder;
-import org.simplejavamail.api.email.Recipient;
 import org.simplejavamail.email.EmailBuilder;
 
 /**
@@ -146,8 +146,8 @@ public record BookpostComposer(
         String fromName = HeaderText.literal(requireNonNullElse(senderName, text.studio().name()));
         return EmailBuilder.startingBlank()
                 // Recipients built here are one mailbox each; the library would split a text with commas.
-                .from(new Recipient(fromName, sender.value(), null))
-                .to(new Recipient(null, mail.recipient(), RecipientType.TO))
+                .from(Recipients.of(fromName, sender.value(), null))
+                .withRecipients(Recipients.of(null, mail.recipient(), RecipientType.TO))
                 .withSubject(HeaderText.literal(text.words().subject()))
                 .withHTMLText(withCrLf(html.toString()))
                 .withPlainText(withCrLf(text.plain()))

@@ -14,7 +14,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 @NullMarked
 final class JavaVersion
         implements ApplicationContextInitializer<ConfigurableApplicationContext>, AutoConfigurationImportFilter {
-    private static final int MINIMUM_VERSION = 21;
+    private static final int MINIMUM_VERSION = 25;
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
@@ -25,8 +25,8 @@ final class JavaVersion
                         .trim()
                         .matches("(?i)true|yes|on|1")) {
             throw new IllegalStateException(
-                    "The Bookpost starter needs Java 21 or newer, but this is Java " + version
-                            + ". Run the application and its tests on Java 21. Its sources can stay at 17: see docs/using/library.md#a-project-on-java-17.");
+                    "The Bookpost starter needs Java 25 or newer, but this is Java " + version
+                            + ". Run the application and its tests on Java 25. Its sources can stay at 17 or 21: see docs/using/library.md#a-project-on-java-17.");
         }
     }
 

@@ -79,7 +79,7 @@ final class OpenApi {
         assertThat(content.has("schema")).as("described: %s", body).isTrue();
         ObjectNode schema = content.path("schema").deepCopy();
         schema.set("components", FILE.path("components")); // where its references lead
-        return SCHEMAS.getSchema(schema).validate(body, InputFormat.JSON);
+        return SCHEMAS.getSchema(schema.toString(), InputFormat.JSON).validate(body, InputFormat.JSON);
     }
 
     private static JsonNode operation(HttpResponse<String> answer) {

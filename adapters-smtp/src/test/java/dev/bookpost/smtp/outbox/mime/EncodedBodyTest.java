@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox.mime;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.mail.Message.RecipientType;
 import jakarta.mail.Multipart;
 import jakarta.mail.Part;
 import jakarta.mail.internet.ContentType;
@@ -31,7 +32,7 @@ class EncodedBodyTest {
     private static EmailPopulatingBuilder email() {
         return EmailBuilder.startingBlank()
                 .from("studio@mail.example")
-                .to("ann@mail.example")
+                .withRecipients(Recipients.of(null, "ann@mail.example", RecipientType.TO))
                 .withSubject("Booked")
                 .withPlainText("예약\r\n--=_bookpost_alternative--\r\n.\r\n".repeat(9))
                 .withHTMLText("<p>예약</p><img src=\"cid:logo\">")

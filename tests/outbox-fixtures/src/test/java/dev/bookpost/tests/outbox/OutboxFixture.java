@@ -25,9 +25,11 @@ import dev.bookpost.smtp.outbox.client.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.client.SmtpOptions;
 import dev.bookpost.smtp.outbox.client.SmtpProvider;
 import dev.bookpost.smtp.outbox.mime.EmailComposer;
+import dev.bookpost.smtp.outbox.mime.Recipients;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.smtp.MockProvider;
+import jakarta.mail.Message.RecipientType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -54,7 +56,7 @@ public abstract class OutboxFixture {
     protected static final Duration MOMENT = Duration.ofMillis(30);
     protected static final EmailComposer COMPOSER = mail -> EmailBuilder.startingBlank()
             .from(SENDER.value())
-            .to(mail.recipient())
+            .withRecipients(Recipients.of(null, mail.recipient(), RecipientType.TO))
             .withSubject("100%0A off")
             .withPlainText(mail.contents());
     private static final String DATABASE_URL = TestDatabase.createOutbox("delivery");

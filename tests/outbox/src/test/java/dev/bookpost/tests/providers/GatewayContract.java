@@ -19,6 +19,8 @@ import dev.bookpost.domain.outbox.runtime.IncompatibleLibraryError;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.mime.Composer;
 import dev.bookpost.smtp.outbox.mime.EmailComposer;
+import dev.bookpost.smtp.outbox.mime.Recipients;
+import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.time.Duration;
@@ -117,7 +119,7 @@ abstract class GatewayContract {
     void an_invitation_arrives_once_as_a_calendar_part() throws Exception {
         EmailComposer composer = mail -> EmailBuilder.startingBlank()
                 .from(Emails.SENDER.value())
-                .to(mail.recipient())
+                .withRecipients(Recipients.of(null, mail.recipient(), RecipientType.TO))
                 .withSubject("Booked")
                 .withPlainText("Booked")
                 .withHTMLText("<p>Booked</p>")

@@ -120,21 +120,21 @@ class LauncherTest {
     @Test
     void nothing_is_downloaded_without_consent() throws Exception {
         environment.remove("BOOKPOST_YES");
-        assertThat(launch(1, "format")).contains("JDK 21", "BOOKPOST_YES=true");
+        assertThat(launch(1, "format")).contains("JDK 25", "BOOKPOST_YES=true");
         assertThat(requests).isEmpty();
     }
 
     @Test
     void a_jdk_on_the_path_is_used_when_the_others_are_too_old() throws Exception {
-        environment.put("JAVA_HOME", jdk("jdks/old", 17).toString());
-        Path current = jdk("elsewhere", 21);
+        environment.put("JAVA_HOME", jdk("jdks/old", 21).toString());
+        Path current = jdk("elsewhere", 25);
         script("bin/javac", "echo '    java.home = " + current + "' >&2");
 
         assertThat(launch(0, "format")).contains("mvn on " + current);
     }
 
     @Test
-    void a_system_without_a_package_of_jdk_21_does_not_install_an_older_one() throws Exception {
+    void a_system_without_a_package_of_jdk_25_does_not_install_an_older_one() throws Exception {
         script("bin/id", "echo 0");
         script("bin/apt-get", "echo apt-get \"$@\"");
         script("bin/apt-cache", "true");
@@ -143,9 +143,18 @@ class LauncherTest {
         assertThat(launch(0, "format")).contains("apt-get update", "Temurin").doesNotContain("install");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"demo", "test"})
+    void a_missing_maven_is_named_with_its_version(String command) throws Exception {
+        jdk("jdks/current", 25);
+        shell("rm bin/mvn");
+
+        assertThat(launch(1, command)).contains("Maven 3.10 or newer", "maven.apache.org");
+    }
+
     @Test
     void a_failed_build_shows_its_progress_and_the_reason() throws Exception {
-        jdk("jdks/current", 21);
+        jdk("jdks/current", 25);
         script("bin/mvn", "echo '[INFO] Building Bookpost domain 1.0    [2/9]'; echo 'No space left'; exit 1");
 
         assertThat(launch(1, "demo")).contains("[2/9] domain", "No space left", "The build failed");
@@ -154,7 +163,7 @@ class LauncherTest {
     @ParameterizedTest
     @CsvSource({"demo, false", "serve, true"})
     void the_demo_does_not_wait_for_the_class_archives(String command, boolean isPrepared) throws Exception {
-        jdk("jdks/current", 21);
+        jdk("jdks/current", 25);
         environment.put("CI", "");
         script("bin/sleep", "true");
         script(
@@ -169,7 +178,7 @@ class LauncherTest {
 
     @Test
     void every_command_of_the_program_is_passed_on() throws Exception {
-        jdk("jdks/current", 21);
+        jdk("jdks/current", 25);
         shell("mkdir -p 'my checkout/target/runs' && pwd > 'my checkout/target/runs/built'");
 
         for (String command : new CommandLine(Main.class).getSubcommands().keySet()) {
@@ -180,7 +189,7 @@ class LauncherTest {
 
     @Test
     void a_garbage_collector_chosen_by_the_user_replaces_the_default() throws Exception {
-        jdk("jdks/current", 21);
+        jdk("jdks/current", 25);
         shell("mkdir -p 'my checkout/target/runs' && pwd > 'my checkout/target/runs/built'");
         assertThat(launch(0, "serve")).contains("UseSerialGC");
 
@@ -342,7 +351,7 @@ class LauncherTest {
 
     @Test
     void the_test_command_needs_only_a_jdk_and_maven_and_adds_no_profile() throws Exception {
-        jdk("jdks/current", 21);
+        jdk("jdks/current", 25);
         script("bin/mvn", RECORD_ARGUMENTS);
 
         assertThat(launch(0, "test", "-pl", "domain")).endsWith("\n1 passed, 0 failed, 0 skipped\n");
@@ -402,7 +411,7 @@ class LauncherTest {
     }
 
     private void mavenForVerify(String body) throws IOException {
-        jdk("jdks/current", 21);
+        jdk("jdks/current", 25);
         for (String tool : List.of("git", "jq", "ps", "openssl", "chromedriver", "psql", "mariadb", "mariadbd")) {
             script("bin/" + tool, "true");
         }

@@ -217,8 +217,8 @@ class BundleTest {
         FileSystemUtils.copyRecursively(EXAMPLE.resolve("src"), project.resolve("src"));
         String gradle = "gradle --no-daemon --gradle-user-home empty-home -p gradle \"-Pbundle=$PWD/bundle\" install";
 
-        assertThat(shell.run("bash", "-c", gradle + " -Prelease=17").expect(1)).contains("version 21 or newer");
-        shell.run("bash", "-c", gradle + " -Prelease=21").expect(0);
+        assertThat(shell.run("bash", "-c", gradle + " -Prelease=17").expect(1)).contains("version 25 or newer");
+        shell.run("bash", "-c", gradle + " -Prelease=25").expect(0);
         assertSendsAnEmail("-cp", project + "/build/lib/*", "example.spring.ShopApplication");
     }
 

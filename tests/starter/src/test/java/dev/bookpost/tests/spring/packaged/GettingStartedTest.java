@@ -21,7 +21,7 @@ class GettingStartedTest {
     private static final String GRADLE_PROJECT = """
             plugins { id 'java' }
             dependencies {
-                implementation platform('org.springframework.boot:spring-boot-dependencies:4.2.0')
+                implementation platform('org.springframework.boot:spring-boot-dependencies:4.2.1')
                 implementation 'org.springframework.boot:spring-boot-starter-webmvc'
                 implementation 'org.springframework.boot:spring-boot-starter-jdbc'
             }

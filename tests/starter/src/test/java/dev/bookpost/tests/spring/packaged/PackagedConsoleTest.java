@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PackagedConsoleTest {
 
     private static final String OLDEST = "3.2.12";
-    private static final String NEWEST = "4.2.0";
+    private static final String NEWEST = "4.2.1";
     private static final String SECRET = "code-471100";
     private static final String LOGIN = "operator:correct-horse-battery";
     private static final String CONSOLE = " --bookpost.outbox.console.";

@@ -21,7 +21,7 @@ import org.springframework.util.FileSystemUtils;
 abstract class PackagedJobFixture {
 
     static final String OLDEST = "3.2.12";
-    static final String NEWEST = "4.2.0";
+    static final String NEWEST = "4.2.1";
     static final String QUEUE = "bookpost.outbox.mail-sender=true";
 
     @TempDir

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PackagedStarterTest {
 
     private static final String OLDEST = "3.2.12";
-    private static final String NEWEST = "4.2.0";
+    private static final String NEWEST = "4.2.1";
     private static final Map<String, List<Path>> JARS = new HashMap<>();
 
     @TempDir
