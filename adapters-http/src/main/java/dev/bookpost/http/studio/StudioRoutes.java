@@ -90,7 +90,7 @@ public final class StudioRoutes {
      * @param inbox null unless the service keeps its emails in the test inbox
      */
     public HttpServer serve(Monitoring monitoring, InboxPages.@Nullable Inbox inbox, List<HttpExtension> extensions) {
-        HttpExtension all = (config, ignored) -> {
+        HttpExtension all = (config, _) -> {
             configure(config);
             addChecks(config.routes);
             addApi(config.routes);

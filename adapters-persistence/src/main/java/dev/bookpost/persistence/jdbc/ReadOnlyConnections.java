@@ -70,6 +70,6 @@ public final class ReadOnlyConnections {
 
     private static EvictionBudget budgetOf(DataSource dataSource) {
         Object pool = Pools.behind(dataSource);
-        return BUDGETS.computeIfAbsent(pool, unused -> new EvictionBudget(Pools.sizeOf(pool), System::nanoTime));
+        return BUDGETS.computeIfAbsent(pool, _ -> new EvictionBudget(Pools.sizeOf(pool), System::nanoTime));
     }
 }

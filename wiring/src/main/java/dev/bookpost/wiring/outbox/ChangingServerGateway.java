@@ -172,7 +172,7 @@ final class ChangingServerGateway implements MailGateway, AutoCloseable {
             lastWatch = CompletableFuture.runAsync(
                             this::watch,
                             task -> ServerLookup.THREADS.newThread(task).start())
-                    .handle((unused, failure) -> {
+                    .handle((_, failure) -> {
                         if (failure != null) {
                             mayHaveWaitingEmails = true;
                             log.debug("Could not check whether the mail server has changed", failure);

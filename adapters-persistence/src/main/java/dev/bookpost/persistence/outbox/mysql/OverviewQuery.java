@@ -166,8 +166,8 @@ record OverviewQuery(DSLContext db, Instant now) {
         waitingSince.stream()
                 .filter(start::isBefore)
                 .map(time -> new Minute(time.truncatedTo(ChronoUnit.MINUTES), 0, 1))
-                .forEach(one -> minutes.merge(
-                        one.at(), one, (all, unused) -> new Minute(all.at(), all.sent(), all.waiting() + 1)));
+                .forEach(one ->
+                        minutes.merge(one.at(), one, (all, _) -> new Minute(all.at(), all.sent(), all.waiting() + 1)));
         return List.copyOf(minutes.values());
     }
 

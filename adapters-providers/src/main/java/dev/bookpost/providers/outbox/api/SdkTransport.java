@@ -32,7 +32,7 @@ final class SdkTransport implements SdkHttpClient {
     private static final Set<String> RESERVED_HEADERS = Set.of("host", "content-length", "expect", "connection");
 
     /** The SDK passes no context to its HTTP client, but calls it on the same thread. */
-    private static final ThreadLocal<Call> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<Call> CURRENT = ScopedValue.newInstance();
 
     private static final class Call {
         private final HttpExchange exchange;
@@ -47,22 +47,19 @@ final class SdkTransport implements SdkHttpClient {
     /** Runs one operation of the SDK, and returns the reply to it, whatever its status. */
     HttpReply replyTo(Runnable operation, HttpExchange exchange) throws IOException {
         Call call = new Call(exchange);
-        CURRENT.set(call);
         try {
-            operation.run();
+            ScopedValue.where(CURRENT, call).run(operation);
         } catch (SdkException | UncheckedIOException e) {
             if (call.reply == null) {
                 throw call.failure == null ? new IOException(e.getMessage(), e) : call.failure;
             }
-        } finally {
-            CURRENT.remove();
         }
         return requireNonNull(call.reply);
     }
 
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
-        Call call = requireNonNull(CURRENT.get());
+        Call call = CURRENT.get();
         return new ExecutableHttpRequest() {
             @Override
             public HttpExecuteResponse call() throws IOException {

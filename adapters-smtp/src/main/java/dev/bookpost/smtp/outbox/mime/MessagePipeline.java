@@ -1,6 +1,5 @@
 package dev.bookpost.smtp.outbox.mime;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.Objects.requireNonNullElseGet;
 
@@ -39,6 +38,9 @@ public final class MessagePipeline implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(MessagePipeline.class);
 
+    /** A {@link CustomMailer} takes no context and returns nothing, but it runs on the caller's thread. */
+    private static final ScopedValue<Transfer<?>> CURRENT = ScopedValue.newInstance();
+
     /** Adds headers before the message is signed. */
     public interface ExtraHeaders {
         void addTo(MimeMessage message) throws MessagingException;
@@ -69,10 +71,6 @@ public final class MessagePipeline implements AutoCloseable {
     private final @Nullable Mailer mailer;
 
     private final StreamProviderLoader fastStreams = new StreamProviderLoader();
-
-    /** A {@link CustomMailer} takes no context and returns nothing, but it runs on the caller's thread. */
-    @SuppressWarnings("ThreadLocalUsage") // It is removed after each email.
-    private final ThreadLocal<Transfer<?>> current = new ThreadLocal<>();
 
     /** @param sharesIds whether the siblings of a message have one Message-ID; see {@link MessageHeaders#sharedCodeOf} */
     public MessagePipeline(
@@ -128,8 +126,6 @@ public final class MessagePipeline implements AutoCloseable {
                         .setCause(cause)
                         .log("Could not compose email {}", EmailNames.of(mail));
                 return Optional.empty();
-            } finally {
-                current.remove();
             }
         });
     }
@@ -165,8 +161,8 @@ public final class MessagePipeline implements AutoCloseable {
             }
             Email email = described.buildEmail();
             transfer.hasFixedId = email.getId() != null;
-            current.set(transfer);
-            requireNonNullElseGet(mailer, this::newMailer).sendMail(email, false);
+            ScopedValue.where(CURRENT, transfer)
+                    .run(() -> requireNonNullElseGet(mailer, this::newMailer).sendMail(email, false));
         }
     }
 
@@ -243,12 +239,12 @@ public final class MessagePipeline implements AutoCloseable {
         }
     }
 
-    private final class HandingOverMailer implements CustomMailer {
+    private static final class HandingOverMailer implements CustomMailer {
 
         @Override
         public void sendMessage(OperationalConfig config, Session session, Email email, MimeMessage message) {
             try {
-                requireNonNull(current.get()).finishBuilt(message);
+                CURRENT.get().finishBuilt(message);
             } catch (IOException | MessagingException e) {
                 throw new IllegalStateException(e);
             }

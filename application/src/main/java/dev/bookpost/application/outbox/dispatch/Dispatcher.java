@@ -64,7 +64,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     public void start() {
-        // Platform threads: before JDK 24 the mail client's synchronized methods pin virtual ones.
+        // Platform threads, so that sending does not wait for the application's own virtual ones.
         ThreadFactory senders = Thread.ofPlatform().daemon().name("outbox-sender-", 1).factory();
         for (ProviderLane lane : lanes.all()) {
             lane.queue().startWorkers(() -> startSender(senders, lane));

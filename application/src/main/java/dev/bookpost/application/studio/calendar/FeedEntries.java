@@ -137,7 +137,7 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
     private Stream<Visit> visits(BiFunction<Transaction, Page.Request, Page<Booking>> query) {
         // The first batch is also read lazily, so that it does not nest in the caller's transaction.
         return Stream.of(query)
-                .flatMap(unused -> Stream.iterate(
+                .flatMap(_ -> Stream.iterate(
                         batch(query, null),
                         Objects::nonNull,
                         last -> last.next() == null ? null : batch(query, last.next())))

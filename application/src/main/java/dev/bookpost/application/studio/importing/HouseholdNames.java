@@ -33,7 +33,7 @@ final class HouseholdNames {
         byEmail.values().stream()
                 .filter(member -> !member.hasEmail())
                 .forEach(member -> withoutAddress
-                        .computeIfAbsent(names.group(member.name()), unused -> new TreeSet<>())
+                        .computeIfAbsent(names.group(member.name()), _ -> new TreeSet<>())
                         .add(member.name()));
         for (ImportLine line : lines) {
             EmailAddress address = line.email();
@@ -62,7 +62,7 @@ final class HouseholdNames {
             return account.name();
         }
         String group = names.group(name);
-        List<String> earlier = inFile.computeIfAbsent(address.value() + " " + group, unused -> new ArrayList<>(1));
+        List<String> earlier = inFile.computeIfAbsent(address.value() + " " + group, _ -> new ArrayList<>(1));
         Stream<String> relatives =
                 withoutAddress.getOrDefault(group, Set.of()).stream().filter(other -> isRelative(address, other));
         Optional<String> known = Stream.concat(relatives, earlier.stream())

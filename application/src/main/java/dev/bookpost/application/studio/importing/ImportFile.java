@@ -37,8 +37,7 @@ public record ImportFile(List<ImportLine> lines, int nameColumn, int emailColumn
             List<ImportLine> same = line.email() == null
                     ? withSamePhone(line, byPhone)
                     : byAddress.computeIfAbsent(
-                            line.email().value() + " " + PersonText.key(spelling.apply(line)),
-                            unused -> new ArrayList<>(1));
+                            line.email().value() + " " + PersonText.key(spelling.apply(line)), _ -> new ArrayList<>(1));
             if (same.isEmpty()) {
                 people.add(same);
                 same.add(line);

@@ -88,7 +88,7 @@ final class ImportMatcher {
         for (List<ImportLine> person : people) {
             EmailAddress email = person.getFirst().email();
             if (email != null) {
-                households.computeIfAbsent(email, unused -> new ArrayList<>(1)).add(person.getFirst());
+                households.computeIfAbsent(email, _ -> new ArrayList<>(1)).add(person.getFirst());
             }
         }
         Map<EmailAddress, Holder> holders = new HashMap<>();

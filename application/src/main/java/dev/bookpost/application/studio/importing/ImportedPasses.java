@@ -37,7 +37,7 @@ final class ImportedPasses {
                     Texts.LANGUAGES.stream().map(locale -> ResourceNames.withDays(resource, new Texts(locale)));
             Stream.concat(resource.name().byLanguage().values().stream(), withDays)
                     .forEach(name -> resources
-                            .computeIfAbsent(key(name), unused -> new HashSet<>())
+                            .computeIfAbsent(key(name), _ -> new HashSet<>())
                             .add(resource.id()));
         }
         stored = passes.stream().collect(Collectors.groupingBy(Pass::memberId));

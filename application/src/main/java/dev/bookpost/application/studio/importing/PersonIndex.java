@@ -36,6 +36,6 @@ final class PersonIndex<T> {
     }
 
     private void put(Map<String, List<T>> index, String identity, T person) {
-        index.computeIfAbsent(identity, unused -> new ArrayList<>(1)).add(person);
+        index.computeIfAbsent(identity, _ -> new ArrayList<>(1)).add(person);
     }
 }

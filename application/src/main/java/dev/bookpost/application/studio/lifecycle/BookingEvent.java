@@ -33,7 +33,7 @@ public sealed interface BookingEvent {
             case Created created -> new Created(changed, created.notifyMember(), created.fromWaitlist());
             case Moved moved -> new Moved(moved.before(), changed);
             case StatusChanged status -> new StatusChanged(status.before(), changed, status.notifyMember());
-            case Erased ignored -> new Erased(changed);
+            case Erased _ -> new Erased(changed);
         };
     }
 }

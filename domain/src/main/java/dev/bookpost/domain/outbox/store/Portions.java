@@ -3,7 +3,7 @@ package dev.bookpost.domain.outbox.store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,9 +20,7 @@ public final class Portions {
 
     /** Splits the rows into portions of this many, in the same order. */
     public static <T> List<List<T>> ofSize(List<T> rows, int size) {
-        return IntStream.iterate(0, start -> start < rows.size(), start -> start + size)
-                .mapToObj(start -> rows.subList(start, Math.min(start + size, rows.size())))
-                .toList();
+        return rows.stream().gather(Gatherers.windowFixed(size)).toList();
     }
 
     /** Splits the rows into portions of at most {@link #MAX_BYTES}, in the same order. */

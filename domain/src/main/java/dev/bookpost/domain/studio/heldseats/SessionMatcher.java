@@ -91,7 +91,7 @@ final class SessionMatcher {
     }
 
     private Day day(LocalDate date) {
-        return days.computeIfAbsent(date, unused -> {
+        return days.computeIfAbsent(date, _ -> {
             List<Instant> old = weeklyStarts(before, date);
             List<Instant> current = weeklyStarts(after, date);
             return new Day(

@@ -51,7 +51,7 @@ class BaseBackupTest {
             String kept;
             String lost;
             try (LocalPostgres original = database("original");
-                    Bookpost unused = serve(original, receiver)) {
+                    Bookpost _ = serve(original, receiver)) {
                 site = siteToken();
                 site.post("/api/resources", "{'name': 'Room'}").expect(201);
                 copy = new FeedCopy(site);
@@ -63,7 +63,7 @@ class BaseBackupTest {
                 catchUpAfterPost(receiver, lost, copy);
             }
             try (LocalPostgres recovered = database("backup");
-                    Bookpost unused = serve(recovered, receiver)) {
+                    Bookpost _ = serve(recovered, receiver)) {
                 site.get("/api/bookings/" + lost).expect(404);
                 assertThat(site.get("/api/bookings/" + kept).text("status")).isEqualTo("CONFIRMED");
                 book(site, 12); // These two events take the positions of the lost ones.

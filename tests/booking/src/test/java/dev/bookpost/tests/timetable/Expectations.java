@@ -64,7 +64,7 @@ final class Expectations {
                             : booking.state().isLive()
                                     && bookings.get(booking).emailText().equals(recipient))
                     .toList();
-            byEmail.computeIfAbsent(id, unused -> read(kind, row.get("payload", String.class), own));
+            byEmail.computeIfAbsent(id, _ -> read(kind, row.get("payload", String.class), own));
             if (deferred.contains(recipient)) {
                 studio.db.execute(
                         "update email_outbox set enqueued_at = now() - interval '5 minutes' where id = ?", id);

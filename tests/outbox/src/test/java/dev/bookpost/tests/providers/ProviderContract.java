@@ -21,7 +21,7 @@ public abstract class ProviderContract extends DeliveryContract {
     /** The contract keeps state in its fields, so its tests cannot share an instance. */
     @BeforeEach
     void empty() {
-        database = DATABASES.computeIfAbsent(getClass(), unused -> new StoreUnderTest(createDatabase()));
+        database = DATABASES.computeIfAbsent(getClass(), _ -> new StoreUnderTest(createDatabase()));
         database.empty();
     }
 

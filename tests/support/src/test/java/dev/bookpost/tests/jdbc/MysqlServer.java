@@ -56,7 +56,7 @@ public final class MysqlServer implements AutoCloseable {
 
     /** Returns the one server that the tests of this JVM share. It stops when the JVM exits. */
     public static synchronized MysqlServer shared(Product product) {
-        return SHARED.computeIfAbsent(product, unused -> {
+        return SHARED.computeIfAbsent(product, _ -> {
             MysqlServer server = new MysqlServer(product);
             Runtime.getRuntime().addShutdownHook(new Thread(server::close));
             return server;

@@ -63,7 +63,7 @@ final class ConnectionRace {
         }
     }
 
-    /** Uses a platform thread, because callers on Java 21 may have pinned every carrier. */
+    /** Uses a platform thread, because the callers may have pinned every carrier. */
     private void startBorrowing(DataSource source, Consumer<Throwable> onFailure) {
         Runnable borrow = () -> {
             try {

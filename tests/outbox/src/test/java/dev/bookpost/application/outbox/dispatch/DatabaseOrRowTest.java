@@ -67,7 +67,7 @@ class DatabaseOrRowTest {
 
         @Override
         public <R> R call(Function<OutboxRepository, R> work) {
-            return store.call(unused -> work.apply(new Refusing(Set.of())));
+            return store.call(_ -> work.apply(new Refusing(Set.of())));
         }
     };
     private final DispatchObserver nobody = new DispatchObserver() {};

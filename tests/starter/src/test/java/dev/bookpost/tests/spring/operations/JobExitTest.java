@@ -66,7 +66,7 @@ class JobExitTest extends SpringHost {
                 },
                 SLOWLY);
 
-        new TransactionTemplate(manager).executeWithoutResult(unused -> {
+        new TransactionTemplate(manager).executeWithoutResult(_ -> {
             context.getBean(Newsletter.class)
                     .send(context.getBean(JavaMailSender.class), recipients(80))
                     .join();
