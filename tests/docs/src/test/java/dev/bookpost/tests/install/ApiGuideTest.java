@@ -18,55 +18,50 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-class ReadmeTest {
+class ApiGuideTest {
 
-    private static final Path README = Shell.PROJECT.resolve("README.md");
+    private static final Path GUIDE = Shell.PROJECT.resolve("docs/booking/api.md");
 
     @Test
-    void the_curl_example_leads_from_sign_up_to_an_email(@TempDir Path directory) throws Exception {
+    void the_first_booking_leads_from_sign_up_to_an_email(@TempDir Path directory) throws Exception {
         try (Inbox inbox = new Inbox();
                 Bookpost demo = Program.start(
-                        TestDatabase.create("readme"), inbox, settings -> settings.requireConfirmedEmail = false)) {
-            String script = codeBlock("bash").replace("localhost:8080", "127.0.0.1:" + demo.httpPort());
+                        TestDatabase.create("first_booking"), inbox, settings -> settings.requireConfirmedEmail = false)) {
+            String script = codeBlocks("bash").getFirst().replace("localhost:8080", "127.0.0.1:" + demo.httpPort());
 
             String output = new Shell(directory, Map.of())
                     .run("bash", "-euo", "pipefail", "-c", script)
                     .expect(0);
 
-            assertThat(output).contains(codeBlock("json"));
+            assertThat(output).contains("SENT").isEqualTo(codeBlocks("text").getFirst());
             assertThat(inbox.mails())
-                    .anyMatch(caught -> caught.recipient().equals("ann@readme.example")
+                    .anyMatch(caught -> caught.recipient().equals("bo@guide.example")
                             && caught.mail().getPlainText().contains("Practice room"));
         }
     }
 
     @Test
-    void the_commands_of_the_api_guide_print_what_it_shows(@TempDir Path directory) throws Exception {
-        Path guide = Shell.PROJECT.resolve("docs/booking/api.md");
+    void all_commands_print_what_the_guide_shows(@TempDir Path directory) throws Exception {
         try (Inbox inbox = new Inbox();
                 Bookpost demo = Program.start(TestDatabase.create("api_guide"), inbox, settings -> {
                     settings.requireConfirmedEmail = false;
                     settings.adminEmail = new EmailAddress("site@studio.example");
                     settings.adminPassword = "a long password";
                 })) {
-            String script = String.join("", codeBlocks(guide, "bash"))
+            String script = String.join("", codeBlocks("bash"))
                     .replace("localhost:8080", "127.0.0.1:" + demo.httpPort());
 
             String output = new Shell(directory, Map.of())
                     .run("bash", "-euo", "pipefail", "-c", script)
                     .expect(0);
 
-            assertThat(output).isNotEmpty().isEqualTo(String.join("", codeBlocks(guide, "text")));
+            assertThat(output).isNotEmpty().isEqualTo(String.join("", codeBlocks("text")));
         }
     }
 
-    private static String codeBlock(String language) throws IOException {
-        return codeBlocks(README, language).getFirst();
-    }
-
-    private static List<String> codeBlocks(Path page, String language) throws IOException {
+    private static List<String> codeBlocks(String language) throws IOException {
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(Files.readString(page))
+                .matcher(Files.readString(GUIDE))
                 .results()
                 .map(block -> block.group(1))
                 .toList();
