@@ -363,7 +363,7 @@ public final class MailOutboxBuilder {
     }
 
     /**
-     * Sets whether the copies of a message for its To, Cc and Bcc recipients share an SMTP transaction. The default is false. A
+     * Sets whether the emails to a message's To, Cc and Bcc recipients share an SMTP transaction. The default is false. A
      * bounce of a combined message suppresses no address.
      */
     public MailOutboxBuilder combineRecipients(boolean enabled) {

@@ -38,7 +38,7 @@ public final class RemovalLog {
         logAll("Dismissed", ids);
     }
 
-    /** Names each address by the email that got it suppressed. An old suppression may name none. */
+    /** Names each address by the email that got it suppressed. A stored suppression can lack that id, and is then only counted. */
     public static void unblocked(Collection<SuppressedAddress> addresses) {
         List<UUID> ids = addresses.stream()
                 .map(address -> address.row().mailId())

@@ -61,8 +61,8 @@ public record Passes(Transactions transactions) {
         Access.toRunDesk(actor);
         CheckedTerms terms = CheckedTerms.of(request, 0);
         List<UUID> resourceIds = requireNonNullElse(request.resourceIds(), List.of());
-        // Half of the id remembers the key and half the request, also after the pass has been edited. The id of an
-        // older pass can be the whole second hash.
+        // Half of the id comes from the key and half from the request, so a repeat is recognised even after an edit.
+        // A stored pass can also have the whole of ofRequest as its id.
         UUID ofKey = UUID.nameUUIDFromBytes((memberId + key).getBytes(UTF_8));
         UUID ofRequest = UUID.nameUUIDFromBytes((memberId + key + request).getBytes(UTF_8));
         UUID id = new UUID(ofKey.getMostSignificantBits(), ofRequest.getLeastSignificantBits());

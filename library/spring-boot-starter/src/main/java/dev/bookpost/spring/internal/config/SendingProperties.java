@@ -36,7 +36,7 @@ import org.springframework.util.StringUtils;
  * @param finalReplyTimeout Wait for the reply to a complete message, at most 10m. With 0, the send deadline includes
  *     this wait.
  * @param pipelining Whether to send an email's SMTP commands together, if the mail server offers it.
- * @param combineRecipients Whether the copies of a message share an SMTP transaction. A bounce of such a message
+ * @param combineRecipients Whether the recipients of a message share an SMTP transaction. A bounce of such a message
  *     suppresses no address.
  * @param keepSubjects Whether to keep the first 200 characters of each subject, and show them to everyone who may open
  *     the console.
