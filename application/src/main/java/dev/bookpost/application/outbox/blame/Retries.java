@@ -127,7 +127,8 @@ record Retries(MailRules rules, @Nullable Duration retryFor) {
      * Returns the delays for an email that is at fault for a failure that does not count.
      *
      * <p>With {@code retry-for}, a refused email waits 1, 2, 4 ... minutes. After a 4xx that stops growing at an hour,
-     * which makes about 80 tries in three days. A 5xx is unlikely to change, so its delay keeps doubling.
+     * which makes about 80 tries in three days. A 5xx is unlikely to change, so its delay keeps doubling, which makes
+     * 14 tries.
      */
     private Backoff ownBackoff(Failure failure) {
         if (!failure.kind().mayBeAboutEmail()) {
