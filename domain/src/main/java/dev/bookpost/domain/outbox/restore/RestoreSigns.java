@@ -17,6 +17,20 @@ import org.jspecify.annotations.Nullable;
  * say that its process stopped. So that process went on sending. After a crash, the heartbeat has not come through a dump. After a
  * planned move, it says that its process stopped. A false alarm keeps emails waiting, so any doubt counts as no restore.
  *
+ * <p>Without the operator's mark, these restores are missed:
+ *
+ * <ul>
+ *   <li>A snapshot, a base backup or a restore to a point in time, which looks like a crash.
+ *   <li>A dump of H2, which has no sign of being a dump.
+ *   <li>A dump that was taken while all sending processes were stopped, which looks like a planned move.
+ *   <li>A dump on which the outbox starts within about five minutes, because its heartbeats are still recent. A long
+ *       {@code poll-interval} extends that time.
+ *   <li>On PostgreSQL, data that is loaded into the existing tables, because the sign of a dump is that a table has another OID.
+ *       A second restore into a new server can also give the table the same OID as the first.
+ *   <li>On MySQL and MariaDB, a dump from a tool other than {@code mysqldump} or {@code mariadb-dump}, because the sign there is that
+ *       those two round {@code FLOAT} values.
+ * </ul>
+ *
  * @param isMarked whether an operator has run the runbook's statement
  * @param restoredAt when the latest restore was recorded, if any was
  * @param heartbeats at least the newest, and those that had not run out when it was written
