@@ -7,6 +7,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Allows one pool's worth of connections to be given up in each period. While the database is still read-only, their replacements are no
  * better, and the application needs its pool for reading.
+ *
+ * <p>Behind a router or a wrapper that hides the pool's size, 20 connections are assumed. A larger pool then takes several periods.
  */
 @NullMarked
 final class EvictionBudget {
