@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>The tab Undelivered counts and lists the latest 10,000 open losses that match its search.
  *       A confirmation groups up to 10,000, and says so if its action covers more.
  *   <li>Overview finds its causes and deadlines among the latest 50,000 bounced emails and 50,000 skipped ones that are open.
+ *   <li>Overview looks for emails that are out of date among the latest 500 dead and 25 bounced ones. Resend all skips older ones too.
+ *   <li>While another tab is open, the count on Undelivered may be only a lower bound, such as 100+.
+ *   <li>A long action takes several requests of about ten seconds.
  *   <li>An email's page lists its addresses and attachments only if its stored contents take at most 8 MiB.
  * </ul>
  */
