@@ -26,7 +26,9 @@ class ApiGuideTest {
     void the_first_booking_leads_from_sign_up_to_an_email(@TempDir Path directory) throws Exception {
         try (Inbox inbox = new Inbox();
                 Bookpost demo = Program.start(
-                        TestDatabase.create("first_booking"), inbox, settings -> settings.requireConfirmedEmail = false)) {
+                        TestDatabase.create("first_booking"),
+                        inbox,
+                        settings -> settings.requireConfirmedEmail = false)) {
             String script = codeBlocks("bash").getFirst().replace("localhost:8080", "127.0.0.1:" + demo.httpPort());
 
             String output = new Shell(directory, Map.of())
@@ -48,8 +50,8 @@ class ApiGuideTest {
                     settings.adminEmail = new EmailAddress("site@studio.example");
                     settings.adminPassword = "a long password";
                 })) {
-            String script = String.join("", codeBlocks("bash"))
-                    .replace("localhost:8080", "127.0.0.1:" + demo.httpPort());
+            String script =
+                    String.join("", codeBlocks("bash")).replace("localhost:8080", "127.0.0.1:" + demo.httpPort());
 
             String output = new Shell(directory, Map.of())
                     .run("bash", "-euo", "pipefail", "-c", script)
