@@ -18,6 +18,13 @@
       <groupId>dev.bookpost</groupId><artifactId>tests-support</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <!-- Only for the application in the scenario "interfaces". The launcher keeps these off the service's class path. -->
+    <dependency>
+      <groupId>dev.bookpost</groupId><artifactId>bookpost-outbox-spring-boot-starter</artifactId><version>${project.version}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>dev.bookpost</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${spring-boot3.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><version>6.2.19</version><scope>provided</scope></dependency>
     <dependency><groupId>com.github.kagkarlsson</groupId><artifactId>db-scheduler</artifactId></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><scope>runtime</scope></dependency>

@@ -40,6 +40,8 @@ public final class Bench {
         scenarios.put("claims", OutboxBench::claims);
         scenarios.put("enqueue", OutboxBench::enqueue);
         scenarios.put("library", LibraryBench::run);
+        scenarios.put("interfaces", InterfacesBench::run);
+        scenarios.put("groups", GroupsBench::run);
         scenarios.put("keeping", KeepingBench::run);
         scenarios.put("distance", DistanceBench::run);
         scenarios.put("footprint", FootprintBench::run);

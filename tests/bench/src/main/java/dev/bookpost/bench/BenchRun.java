@@ -6,12 +6,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /** What the scenarios of one run share: the database server, the size of the run and the output format. */
 @NullMarked
 record BenchRun(LocalPostgres server, boolean quick) {
+
+    private static final int MOST_ROUNDS = 9;
 
     /** Takes one measurement of one side of a comparison. */
     interface Measure<S, R> {
@@ -54,12 +58,27 @@ record BenchRun(LocalPostgres server, boolean quick) {
         System.err.println("  ... " + step);
     }
 
-    /** Prints the median and the range. */
+    void heading(String title) {
+        System.out.println(" " + title);
+    }
+
+    <R> void report(String what, List<R> rounds, Function<R, Double> figure) {
+        report(what, rounds.stream().map(figure).toList());
+    }
+
+    <R> void reportRatio(String what, List<R> rounds, List<R> baseline, Function<R, Double> figure) {
+        reportRatio(
+                what,
+                rounds.stream().map(figure).toList(),
+                baseline.stream().map(figure).toList());
+    }
+
+    /** Prints the median, and every round or, if there are many samples, their range. */
     void report(String what, List<Double> values) {
-        String range = values.size() == 1
-                ? ""
-                : " (%.2f to %.2f, %d samples)"
-                        .formatted(Collections.min(values), Collections.max(values), values.size());
+        String range = values.size() > MOST_ROUNDS
+                ? " (%.2f to %.2f, %d samples)"
+                        .formatted(Collections.min(values), Collections.max(values), values.size())
+                : values.stream().map("%.2f"::formatted).collect(Collectors.joining(", ", " (", ")"));
         System.out.printf("  %-66s %9.2f%s%n", what, median(values), range);
     }
 

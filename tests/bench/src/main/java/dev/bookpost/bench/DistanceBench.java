@@ -26,9 +26,9 @@ final class DistanceBench {
             List<Double> theirTrips = new ArrayList<>();
             for (int round = 1; round <= run.rounds(); round++) {
                 run.progress("round " + round);
-                ours.add(peers.sendWithLibrary(emails));
+                ours.add(peers.sendWithLibrary(emails).rate());
                 ourTrips.add((double) link.takeRoundTrips() / emails);
-                theirs.add(peers.sendWithScheduler(emails));
+                theirs.add(peers.sendWithScheduler(emails).rate());
                 theirTrips.add((double) link.takeRoundTrips() / emails);
             }
             run.report("Emails per second", ours);

@@ -32,7 +32,10 @@ final class DrainBench {
 
     private DrainBench() {}
 
-    static void drain(BenchRun run) throws IOException, InterruptedException {
+    static void drain(BenchRun run) throws IOException, ExecutionException, InterruptedException {
+        if (System.getProperty("bench.baseline.service") != null) {
+            drainBesideBaseline(run);
+        }
         int emails = run.size(BATCH);
         try (Installation site = new Installation(run);
                 Peers peers = new Peers(site)) {
@@ -58,6 +61,19 @@ final class DrainBench {
             run.report(
                     "Rate after a start / warm rate",
                     warm.stream().map(rate -> cold / rate).toList());
+        }
+    }
+
+    private static void drainBesideBaseline(BenchRun run) throws IOException, ExecutionException, InterruptedException {
+        try (Sides sides = Sides.open(run)) {
+            for (Installation site : sides.sites()) {
+                site.serve();
+                sendBacklog(site, run.size(2 * BATCH));
+            }
+            sides.report(
+                    "Emails per second, beside the baseline",
+                    sides.inTurns(site -> sendBacklog(site, run.size(BATCH))),
+                    Function.identity());
         }
     }
 

@@ -28,6 +28,7 @@ import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A database, a mail server and any number of real {@code serve} processes, with default settings and a 256 MB heap. */
 @NullMarked
@@ -36,7 +37,7 @@ final class Installation implements AutoCloseable {
     private static final String ADD_MAILS = """
             insert into email_outbox
                 (kind, version, reference, group_key, recipient, locale, payload, next_attempt_at, dead, reason)
-            select 'booking-confirmed', 1, id, id, 'minji@mail.example', 'ko', cast(? as jsonb),
+            select 'booking-confirmed', 1, id, coalesce(?, cast(id as text)), 'minji@mail.example', 'ko', cast(? as jsonb),
                    now() + cast(? as interval), reason is not null, reason
             from (select gen_random_uuid() as id, cast(? as text) as reason from generate_series(1, ?)) as mail""";
 
@@ -155,12 +156,17 @@ final class Installation implements AutoCloseable {
     }
 
     void enqueue(int emails) {
-        sql.execute(ADD_MAILS, Sample.JSON, "0", null, emails);
+        enqueue(sql, emails, null);
+    }
+
+    /** Without a group, each email has its own. */
+    static void enqueue(DSLContext transaction, int emails, @Nullable String group) {
+        transaction.execute(ADD_MAILS, group, Sample.JSON, "0", null, emails);
     }
 
     void addLaterAndDeadEmails(int each) {
-        sql.execute(ADD_MAILS, "{}", "1 year", null, each);
-        sql.execute(ADD_MAILS, "{}", "0", "REFUSED", each);
+        sql.execute(ADD_MAILS, null, "{}", "1 year", null, each);
+        sql.execute(ADD_MAILS, null, "{}", "0", "REFUSED", each);
     }
 
     /** Adds members whose session tokens are their numbers. Number 0 is an operator. */

@@ -30,7 +30,12 @@ final class KeepingBench {
                 Installation other = new Installation(run);
                 LibraryPeers keeping = new LibraryPeers(site, site.sink.port(), List.of("-Dbench.keep=true"));
                 LibraryPeers baseline = new LibraryPeers(other, other.sink.port(), List.of(), jar)) {
-            compare(run, "library", site, keeping::sendWithLibrary, baseline::sendWithLibrary);
+            compare(
+                    run,
+                    "library",
+                    site,
+                    emails -> keeping.sendWithLibrary(emails).rate(),
+                    emails -> baseline.sendWithLibrary(emails).rate());
         }
         String service = System.getProperty("bench.baseline.service");
         try (Installation site = new Installation(run);

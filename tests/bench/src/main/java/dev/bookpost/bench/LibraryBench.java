@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
@@ -16,8 +15,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class LibraryBench {
 
+    private static final int FIRST_EMAILS = 40_000;
     private static final int EMAILS = 10_000;
-    private static final int WARM_UP_ROUNDS = 2;
+    /** After this many rounds, the JIT compiler has little left to do on either side. */
+    private static final int WARM_UP_ROUNDS = 15;
+
+    private static final int DEFAULT_WARM_UP_ROUNDS = 2;
     private static final int ROUNDS = 5;
     private static final String FAST_LOOKUP =
             "-Djakarta.mail.util.StreamProvider=org.eclipse.angus.mail.util.MailStreamProvider";
@@ -27,12 +30,20 @@ final class LibraryBench {
             Pattern.compile("(simple-java-mail|core-module|angus-|jakarta[.](mail|activation)|jmail|slf4j-api"
                     + "|throwing-function|jetbrains-|HikariCP|db-scheduler|cron-utils).*[.]jar");
 
+    private static final List<Sender> SENDERS = List.of(LibraryPeers::sendWithLibrary, LibraryPeers::sendWithScheduler);
+
     private LibraryBench() {}
+
+    /** One side of the comparison. */
+    private interface Sender {
+        Drain send(LibraryPeers peers, int emails) throws IOException, InterruptedException;
+    }
 
     static void run(BenchRun run) throws IOException, ExecutionException, InterruptedException {
         try (Installation site = new Installation(run)) {
-            compare(run, site, "no JVM options", List.of());
-            compare(run, site, "StreamProvider set on both", List.of(FAST_LOOKUP));
+            compare(run, site, "No JVM options, after 20,000 emails", List.of(), DEFAULT_WARM_UP_ROUNDS);
+            compareFirstEmails(run, site);
+            compare(run, site, "StreamProvider set on both, warm", List.of(FAST_LOOKUP), run.size(WARM_UP_ROUNDS));
         }
         String baseline = System.getProperty("bench.baseline");
         if (baseline != null) {
@@ -40,23 +51,28 @@ final class LibraryBench {
         }
     }
 
-    private static void compare(BenchRun run, Installation site, String name, List<String> options)
-            throws IOException, InterruptedException {
-        int emails = run.size(EMAILS);
+    private static void compare(BenchRun run, Installation site, String title, List<String> options, int warmUpRounds)
+            throws IOException, ExecutionException, InterruptedException {
         try (LibraryPeers peers = new LibraryPeers(site, site.sink.port(), options)) {
-            List<Double> ours = new ArrayList<>();
-            List<Double> theirs = new ArrayList<>();
-            for (int round = 1 - WARM_UP_ROUNDS; round <= (run.quick() ? 1 : ROUNDS); round++) {
-                run.progress(name + (round < 1 ? ": warming up" : ": round " + round));
-                ours.add(peers.sendWithLibrary(emails));
-                theirs.add(peers.sendWithScheduler(emails));
-            }
-            run.report("Emails per second, " + name, ours.subList(WARM_UP_ROUNDS, ours.size()));
-            run.reportRatio(
-                    "Our rate / rate of db-scheduler, " + name,
-                    ours.subList(WARM_UP_ROUNDS, ours.size()),
-                    theirs.subList(WARM_UP_ROUNDS, theirs.size()));
+            List<List<Drain>> rounds =
+                    run.inTurns(SENDERS, warmUpRounds, ROUNDS, sender -> sender.send(peers, run.size(EMAILS)));
+            Drain.compare(run, title, rounds.getFirst(), "db-scheduler", rounds.getLast());
         }
+    }
+
+    private static void compareFirstEmails(BenchRun run, Installation site)
+            throws IOException, ExecutionException, InterruptedException {
+        List<List<Drain>> rounds = run.inTurns(SENDERS, 0, run.rounds(), sender -> {
+            try (LibraryPeers peers = new LibraryPeers(site, site.sink.port(), List.of(FAST_LOOKUP))) {
+                return sender.send(peers, run.size(FIRST_EMAILS));
+            }
+        });
+        Drain.compare(
+                run,
+                "StreamProvider set on both, first 40,000 emails",
+                rounds.getFirst(),
+                "db-scheduler",
+                rounds.getLast());
     }
 
     /** Returns the packaged library that the launcher has built. */

@@ -19,8 +19,8 @@ final class ReleaseComparison {
     private static final int WARM_UP_ROUNDS = 2;
     private static final int ROUNDS = 5;
 
-    /** Emails per second in one round. */
-    private record Rates(double alone, double together, double sending) {}
+    /** One round, with the emails that were enqueued per second. */
+    private record Rates(double alone, double together, Drain sending) {}
 
     private ReleaseComparison() {}
 
@@ -29,17 +29,19 @@ final class ReleaseComparison {
         try (Side current = new Side(run, LibraryBench.library());
                 Side earlier = new Side(run, baseline)) {
             List<List<Rates>> rounds = run.inTurns(List.of(current, earlier), WARM_UP_ROUNDS, ROUNDS, Side::round);
-            report(run, "sending", rounds, Rates::sending);
+            Drain.compare(
+                    run, "Against the baseline", sending(rounds.getFirst()), "The baseline", sending(rounds.getLast()));
             report(run, "enqueue with a transaction for each email", rounds, Rates::alone);
             report(run, "enqueue with all emails in one transaction", rounds, Rates::together);
         }
     }
 
+    private static List<Drain> sending(List<Rates> rounds) {
+        return rounds.stream().map(Rates::sending).toList();
+    }
+
     private static void report(BenchRun run, String name, List<List<Rates>> rounds, Function<Rates, Double> rate) {
-        run.reportRatio(
-                "Our rate / the baseline's, " + name,
-                rounds.getFirst().stream().map(rate).toList(),
-                rounds.getLast().stream().map(rate).toList());
+        run.reportRatio("Our rate / its rate, " + name, rounds.getFirst(), rounds.getLast(), rate);
     }
 
     /** A {@link ReleasePeer} with a database and a mail server of its own. */
@@ -71,8 +73,11 @@ final class ReleaseComparison {
             double togetherRate = together / seconds(together + " " + together);
             site.sql.execute("vacuum analyze bookpost.email_outbox");
             site.sql.execute("checkpoint");
+            CpuTime before = CpuTime.read(peer.toHandle(), site.sql);
             seconds("resume");
-            return new Rates(aloneRate, togetherRate, DrainBench.rate(site, "bookpost.email_outbox", alone + together));
+            double rate = DrainBench.rate(site, "bookpost.email_outbox", alone + together);
+            CpuTime cpu = CpuTime.read(peer.toHandle(), site.sql).since(before, alone + together);
+            return new Rates(aloneRate, togetherRate, new Drain(rate, cpu));
         }
 
         private double seconds(String command) throws IOException {

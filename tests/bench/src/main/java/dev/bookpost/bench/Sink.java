@@ -68,7 +68,7 @@ final class Sink {
 
     private Void serve(Socket client) throws IOException {
         client.setTcpNoDelay(true);
-        byte[] received = new byte[1 << 16]; // no mail is larger
+        byte[] received = new byte[1 << 21]; // no mail is larger
         int size = 0;
         boolean mail = false;
         answer(client, "220 sink");
