@@ -48,6 +48,7 @@ final class SpringSide implements AutoCloseable {
                 "--spring.mail.port=" + site.sink.port(),
                 "--spring.mail.properties.mail.host=localhost",
                 "--bookpost.outbox.enabled=" + usesOutbox,
+                "--bookpost.outbox.mail-sender=true",
                 "--bookpost.outbox.dispatch=false"));
         peer = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -86,8 +87,8 @@ final class SpringSide implements AutoCloseable {
         long nanos = Long.parseLong(requireNonNull(peer.inputReader(UTF_8).readLine(), "The application has ended"));
         CpuTime cpu = CpuTime.read(peer.toHandle(), site.sql).since(before, emails);
         if (usesOutbox) {
-            BenchRun.check(
-                    site.sql.execute("delete from bookpost.email_outbox") == emails, "Some emails were not queued");
+            int queued = site.sql.execute("delete from bookpost.email_outbox");
+            BenchRun.check(queued == emails, "Queued " + queued + " of " + emails + " emails");
             site.sql.execute("vacuum bookpost.email_outbox");
         } else {
             site.sink.await(emails);
