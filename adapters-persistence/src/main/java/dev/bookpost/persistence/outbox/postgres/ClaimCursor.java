@@ -23,11 +23,16 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>An email can appear behind the cursor, for example through a late commit. So the search starts again from the
  * beginning twice a second, and whenever the cursor does not fill a batch.
+ *
+ * <p>That search is slow while it must step over a new, long group that is not parked yet. It then gets only a tenth of
+ * the time. For example, after a search of 300 ms, claims continue from the cursor for three seconds.
  */
 @NullMarked
 public final class ClaimCursor {
 
     private static final long RESTART_AFTER = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long LATEST_RESTART = TimeUnit.SECONDS.toNanos(5);
+    private static final int REST_PER_SEARCH_TIME = 10;
 
     /** A place in the index of due emails. */
     record Position(OffsetDateTime time, long seq) {
@@ -46,7 +51,13 @@ public final class ClaimCursor {
     /** A locked email. If it is large, its contents are still empty. */
     record Found(Mail mail, int bytes, Position position) {}
 
-    private record Scan(Position reached, long startedAt) {}
+    /** Times are in nanoseconds. The scan lasts that long, unless it runs out of emails. */
+    private record Scan(Position reached, long startedAt, long length) {
+
+        boolean wasSlowToStart() {
+            return length > RESTART_AFTER;
+        }
+    }
 
     /** Urgent and bulk emails have separate queries. */
     private final Map<SqlTemplate, Scan> scans = new ConcurrentHashMap<>();
@@ -64,10 +75,15 @@ public final class ClaimCursor {
         parkedGroups = new ParkedGroups(clock);
     }
 
-    /** Brings back the parked emails whose turn is near. They appear behind the cursor, so it starts again. */
+    /** Whether the previous claim filled its batch. */
+    boolean isBusy() {
+        return !scans.isEmpty();
+    }
+
+    /** Brings back the parked emails whose turn is near. They appear behind the cursor, so it starts again, unless that is slow. */
     void unpark(DSLContext db) {
-        if (parkedGroups.unparkNext(db, !scans.isEmpty())) {
-            scans.clear();
+        if (parkedGroups.unparkNext(db, isBusy())) {
+            scans.values().removeIf(scan -> !scan.wasSlowToStart());
         }
     }
 
@@ -75,16 +91,21 @@ public final class ClaimCursor {
     List<Found> next(SqlTemplate query, int limit, Function<Position, List<Found>> lockAfter) {
         Scan scan = scans.remove(query);
         List<Found> found = List.of();
-        if (scan != null && limit > 1 && clock.getAsLong() - scan.startedAt() < RESTART_AFTER) {
+        if (scan != null && limit > 1 && clock.getAsLong() - scan.startedAt() < scan.length()) {
             found = lockAfter.apply(scan.reached());
         }
         if (scan == null || found.size() < limit) {
+            long before = clock.getAsLong();
             found = lockAfter.apply(Position.START);
-            scan = new Scan(Position.START, clock.getAsLong());
+            long now = clock.getAsLong();
+            scan = new Scan(
+                    Position.START,
+                    now,
+                    Math.clamp(REST_PER_SEARCH_TIME * (now - before), RESTART_AFTER, LATEST_RESTART));
         }
         // A claim of one follows a failed claim, which was rolled back, and must find the same email every time.
         if (limit > 1 && found.size() == limit) {
-            scans.put(query, new Scan(found.getLast().position(), scan.startedAt()));
+            scans.put(query, new Scan(found.getLast().position(), scan.startedAt(), scan.length()));
         }
         return found;
     }

@@ -128,7 +128,8 @@ public final class JooqOutboxStore implements OutboxStore {
 
     @Override
     public boolean parkLongGroups() {
-        return dispatcherTransactions.call(ParkedGroups::park) > 0;
+        // Parking rewrites each email. While others are being sent at full speed, the rest waits for the next call.
+        return dispatcherTransactions.call(ParkedGroups::park) > 0 && !cursor.isBusy();
     }
 
     @Override
