@@ -2,13 +2,14 @@ package dev.bookpost.outbox;
 
 import static dev.bookpost.outbox.EmailLimits.require;
 
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.smtp.outbox.mime.AddressGroups;
 import jakarta.mail.Address;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HashSet;
@@ -42,7 +43,7 @@ record CompleteMessage(
         List<Mailbox> senders = mailboxes("from", message.getFrom());
         Collections.list(message.getAllHeaders()).forEach(header -> IgnoredHeaders.check(header.getName()));
         boolean hasOwnId = MessageIds.saveChanges(message);
-        ByteArrayOutputStream bytes = new LimitedBuffer();
+        LimitedBuffer bytes = new LimitedBuffer();
         message.writeTo(bytes, new String[] {"Bcc", "Resent-Bcc", "Content-Length", SensitiveHeader.NAME});
         return new CompleteMessage(
                 recipients,
@@ -64,23 +65,30 @@ record CompleteMessage(
     }
 
     /** Stops at the limit, so that a huge attachment is never held in memory. */
-    private static final class LimitedBuffer extends ByteArrayOutputStream {
+    private static final class LimitedBuffer extends OutputStream {
         private static final int LIMIT = EmailLimits.SIZES.maxMessageBytes();
 
+        /** Jakarta Mail writes byte by byte, and the JDK's buffer would take a lock for each. */
+        private final ByteArrayBuilder written = new ByteArrayBuilder();
+
         @Override
-        public synchronized void write(int value) {
+        public void write(int value) {
             requireRoom(1);
-            super.write(value);
+            written.append(value);
         }
 
         @Override
-        public synchronized void write(byte[] bytes, int offset, int length) {
+        public void write(byte[] bytes, int offset, int length) {
             requireRoom(length);
-            super.write(bytes, offset, length);
+            written.write(bytes, offset, length);
+        }
+
+        byte[] toByteArray() {
+            return written.toByteArray();
         }
 
         private void requireRoom(int length) {
-            if (length > LIMIT - count) {
+            if (length > LIMIT - written.size()) {
                 throw new IllegalArgumentException(
                         "A message, with its attachments encoded, must be " + EmailLimits.SIZES.describe(LIMIT));
             }

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.util.Base64;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +32,7 @@ public record Relay(String host, int port, Security security, String user, Strin
     /** Tries one address after another. Each gets its share of the time, and one is left for what follows. */
     SmtpSocket connect(long endNanos, String localAddress) throws IOException {
         InetAddress[] addresses = lookUp(endNanos);
-        long share = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime()) / (addresses.length + 1);
+        long share = (endNanos - System.nanoTime()) / (addresses.length + 1);
         IOException failure = null;
         for (InetAddress address : addresses) {
             // Without a name the mail client would ask for one in reverse, and look for that in the certificate.
@@ -40,7 +42,7 @@ public record Relay(String host, int port, Security security, String user, Strin
                 if (localAddress != null) {
                     socket.bind(new InetSocketAddress(InetAddress.getByName(localAddress), 0));
                 }
-                socket.connect(new InetSocketAddress(named, port), (int) Math.max(share, 1));
+                connect(socket, new InetSocketAddress(named, port), share);
                 socket.setTcpNoDelay(true); // else each mail of more than 8 kB waits 40 ms for an acknowledgement
                 return socket;
             } catch (IOException e) {
@@ -51,15 +53,34 @@ public record Relay(String host, int port, Security security, String user, Strin
         throw failure;
     }
 
+    /** The socket's own timeout would make it non-blocking for good, and each reply would then take three system calls. */
+    private static void connect(SmtpSocket socket, InetSocketAddress address, long nanos) throws IOException {
+        try {
+            await("relay-connect", nanos, () -> {
+                socket.connect(address);
+                return socket;
+            });
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+        } catch (TimeoutException | InterruptedException e) {
+            throw new SocketTimeoutException("Connect timed out"); // closing the socket ends the thread
+        }
+    }
+
     /** The system's look-up cannot be ended, only left behind. */
     private InetAddress[] lookUp(long endNanos) throws IOException {
-        FutureTask<InetAddress[]> lookUp = new FutureTask<>(() -> InetAddress.getAllByName(host));
-        Thread.ofPlatform().daemon().name("relay-look-up").start(lookUp);
         try {
-            return lookUp.get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return await("relay-look-up", endNanos - System.nanoTime(), () -> InetAddress.getAllByName(host));
         } catch (ExecutionException | TimeoutException | InterruptedException e) {
             throw new IOException("the host name cannot be resolved", e);
         }
+    }
+
+    private static <T> T await(String threadName, long nanos, Callable<T> work)
+            throws ExecutionException, TimeoutException, InterruptedException {
+        FutureTask<T> task = new FutureTask<>(work);
+        Thread.ofPlatform().daemon().name(threadName).start(task);
+        return task.get(nanos, TimeUnit.NANOSECONDS);
     }
 
     /** Some relays repeat what they do not understand. */

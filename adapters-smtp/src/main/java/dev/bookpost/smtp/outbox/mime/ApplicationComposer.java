@@ -129,8 +129,7 @@ public final class ApplicationComposer implements EmailComposer {
         if (text != null && content.html() != null) {
             // This lets the email use EncodedBody. It stays in Base64 only where a provider compares repeated requests.
             email.withContentTransferEncoding(ContentTransferEncoding.BASE_64)
-                    .withPlainText(
-                            text.replace("\r\n", "\n").replace('\r', '\n').replace("\n", "\r\n"));
+                    .withPlainText(TextEncoding.withCrLf(text));
         }
         if (content.replyTo() != null) {
             email.withReplyTo(Recipients.of(null, content.replyTo(), null));

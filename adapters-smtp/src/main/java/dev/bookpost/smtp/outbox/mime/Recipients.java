@@ -2,8 +2,8 @@ package dev.bookpost.smtp.outbox.mime;
 
 import jakarta.mail.Message.RecipientType;
 import java.lang.reflect.Constructor;
-import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.Comparator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.simplejavamail.api.email.Recipient;
@@ -15,25 +15,23 @@ import org.simplejavamail.api.email.Recipient;
 @NullMarked
 public final class Recipients {
 
+    private static final Constructor<?> CONSTRUCTOR = findConstructor();
+
     private Recipients() {}
 
     /** The type is null for a sender or a Reply-To address. */
     public static Recipient of(@Nullable String name, String address, @Nullable RecipientType type) {
         try {
-            Constructor<Recipient> constructor = constructor();
-            return constructor.newInstance(
-                    Arrays.copyOf(new Object[] {name, address, type}, constructor.getParameterCount()));
-        } catch (ReflectiveOperationException e) {
+            return (Recipient) CONSTRUCTOR.newInstance(
+                    Arrays.copyOf(new Object[] {name, address, type}, CONSTRUCTOR.getParameterCount()));
+        } catch (ReflectiveOperationException | IllegalArgumentException e) {
             throw new LinkageError("This version of Simple Java Mail has an unknown Recipient class", e);
         }
     }
 
-    private static Constructor<Recipient> constructor() throws NoSuchMethodException {
-        try {
-            return Recipient.class.getConstructor(String.class, String.class, RecipientType.class);
-        } catch (NoSuchMethodException version9) {
-            return Recipient.class.getConstructor(
-                    String.class, String.class, RecipientType.class, X509Certificate.class);
-        }
+    private static Constructor<?> findConstructor() {
+        return Arrays.stream(Recipient.class.getConstructors())
+                .max(Comparator.comparingInt(Constructor::getParameterCount))
+                .orElseThrow();
     }
 }

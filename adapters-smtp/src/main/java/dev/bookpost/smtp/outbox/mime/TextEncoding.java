@@ -39,7 +39,9 @@ enum TextEncoding {
     }
 
     static String withCrLf(String text) {
-        return text.replace("\r\n", "\n").replace('\r', '\n').replace("\n", "\r\n");
+        String withLf =
+                text.indexOf('\r') < 0 ? text : text.replace("\r\n", "\n").replace('\r', '\n');
+        return withLf.replace("\n", "\r\n");
     }
 
     /** Chooses the encoding of each text in a message that Simple Java Mail has built. Attachments keep theirs. */
