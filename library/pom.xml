@@ -15,8 +15,6 @@
 
   <properties>
     <module.name/> <!-- Set by the modules that are published. -->
-    <!-- For the modules with Spring configuration. Older Spring versions run on Java 25, but cannot scan its class files. -->
-    <spring.release>21</spring.release>
   </properties>
 
   <build>

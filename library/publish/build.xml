@@ -31,7 +31,7 @@
       <fileset dir="${build}/classes" includes="META-INF/sbom/*"/>
       <mergemapper to="${name}-cyclonedx.json"/>
     </copy>
-    <xslt in="${build}/../.flattened-pom.xml" out="${folder}/${name}.pom" style="${publish}/pom.xsl">
+    <xslt in="${build}/.flattened-pom.xml" out="${folder}/${name}.pom" style="${publish}/pom.xsl">
       <param name="project" if="release.project" expression="${release.project}"/>
       <param name="source" if="release.source" expression="${release.source}"/>
       <param name="developer" if="release.developer" expression="${release.developer}"/>

@@ -8,6 +8,7 @@
   <description>The Spring Boot starter, and other applications that use the published library</description>
 
   <properties>
+    <maven.compiler.release>${spring.release}</maven.compiler.release>
     <maven.test.additionalClasspath>${test.logging}</maven.test.additionalClasspath>
   </properties>
 

@@ -66,7 +66,7 @@ class JobExitTest extends SpringHost {
                 },
                 SLOWLY);
 
-        new TransactionTemplate(manager).executeWithoutResult(_ -> {
+        new TransactionTemplate(manager).executeWithoutResult(unused -> {
             context.getBean(Newsletter.class)
                     .send(context.getBean(JavaMailSender.class), recipients(80))
                     .join();
