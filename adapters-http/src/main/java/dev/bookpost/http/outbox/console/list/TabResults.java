@@ -20,7 +20,7 @@ import java.util.Map;
  * <p>The tabs by state search one {@linkplain SearchWindow part} of the outbox if they have to. Undelivered always searches all of it, and
  * has the newest 10,000 open losses that match.
  *
- * @param query selects the selected tab's emails
+ * @param query selects the selected tab's emails, or at least those of the requested page
  * @param causes those by which the selected tab can be filtered, the commonest first
  * @param isPartial whether the selected tab has searched only one part
  * @param isCut whether there may be older undelivered emails than the selected tab lists
@@ -64,7 +64,12 @@ public record TabResults(
                 counts.isEmpty()
                         ? count(visit, inTab)
                         : new LossQueries.Count(found.ids().size(), !found.isCut()));
-        return new TabResults(inTab, counts, found.causes(), false, found.isCut());
+        // Naming 10,000 emails would cost more than the rest of the first page. Some spare ones replace any that are
+        // deleted meanwhile.
+        EmailQuery onPage = visit.parameters().page(ListPage.ROWS).after() == null
+                ? whole.among(found.ids().stream().limit(2L * ListPage.ROWS).toList())
+                : inTab;
+        return new TabResults(onPage, counts, found.causes(), false, found.isCut());
     }
 
     /** A search by reason belongs to one tab, so it has no counts for the others. */
