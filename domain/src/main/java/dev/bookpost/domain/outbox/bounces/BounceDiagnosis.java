@@ -174,6 +174,11 @@ public final class BounceDiagnosis {
                 || WORDINGS.stream().anyMatch(wording -> wording.status().equals(status));
     }
 
+    /** Whether the text is a status, and nothing else. */
+    public static boolean isStatus(String text) {
+        return STATUS.matcher(text).matches();
+    }
+
     /** Returns the first specific status. Servers often put a general one, such as 5.0.0, before the real cause. */
     public static @Nullable String status(String text) {
         List<String> found =

@@ -55,7 +55,7 @@ public record LossCause(String key) {
     /** Returns nothing unless the text is the key of a cause, or another status code of that cause. */
     public static Optional<LossCause> parse(String key) {
         return Optional.of(new LossCause(key))
-                .filter(cause -> !cause.isStatus() || key.equals(BounceDiagnosis.status(key)))
+                .filter(cause -> !cause.isStatus() || BounceDiagnosis.isStatus(key))
                 .map(cause -> new LossCause(BounceCause.usualStatusFor(key)));
     }
 
