@@ -25,19 +25,20 @@ final class ConsoleBench {
 
     private static final double TWICE = 2;
     private static final double A_THIRD = 1.0 / 3;
+    private static final double THREE_TENTHS = 0.3;
     private static final double NO_TARGET = Double.POSITIVE_INFINITY;
 
     /** A page, with its highest allowed ratios while losses are open: to its cost without losses, and to the baseline's time. */
     private record Page(String name, String path, double toNone, double toBaseline) {}
 
     private static final List<Page> PAGES = List.of(
-            new Page("Overview", "/", NO_TARGET, A_THIRD),
+            new Page("Overview", "/", NO_TARGET, THREE_TENTHS),
             new Page("All", "/mails", TWICE, NO_TARGET),
             new Page("Waiting", "/mails?state=WAITING", TWICE, NO_TARGET),
             new Page("Sent", "/mails?state=SENT", TWICE, NO_TARGET),
             new Page("Dead", "/mails?state=DEAD", TWICE, NO_TARGET),
             new Page("Expired", "/mails?state=EXPIRED", TWICE, NO_TARGET),
-            new Page("Undelivered", "/mails?state=UNDELIVERED", NO_TARGET, NO_TARGET),
+            new Page("Undelivered", "/mails?state=UNDELIVERED", NO_TARGET, THREE_TENTHS),
             new Page("Search", "/mails?q=customer7%40mail.example", TWICE, NO_TARGET),
             new Page("Confirmation", ConsoleSite.CONFIRMATION, NO_TARGET, A_THIRD));
 

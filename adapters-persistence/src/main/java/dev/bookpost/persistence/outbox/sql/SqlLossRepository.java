@@ -107,8 +107,9 @@ public abstract class SqlLossRepository implements LossRepository {
                 .toList();
         List<UUID> skipped = skippedAfter(time, ProblemRepository.MOST_SEARCHED);
         List<UUID> closedButUnmarked = new ArrayList<>();
-        List<UndeliveredEmail> openBounced = firstOpen(bounced, time, limit, closedButUnmarked::add);
-        List<UndeliveredEmail> openSkipped = firstOpen(skipped, time, limit, closedButUnmarked::add);
+        Map<UUID, UndeliveredEmail> plain = bounced.isEmpty() ? Map.of() : latestPlainLosses(time, limit);
+        List<UndeliveredEmail> openBounced = firstOpen(bounced, plain, time, limit, closedButUnmarked::add);
+        List<UndeliveredEmail> openSkipped = firstOpen(skipped, plain, time, limit, closedButUnmarked::add);
         return new UndeliveredList(
                 Stream.concat(openBounced.stream(), openSkipped.stream())
                         .distinct()
@@ -118,23 +119,37 @@ public abstract class SqlLossRepository implements LossRepository {
                 closedButUnmarked);
     }
 
-    private List<UndeliveredEmail> firstOpen(List<UUID> ids, Instant lostAfter, int limit, Consumer<UUID> onClosed) {
+    private List<UndeliveredEmail> firstOpen(
+            List<UUID> ids, Map<UUID, UndeliveredEmail> plain, Instant lostAfter, int limit, Consumer<UUID> onClosed) {
         List<UndeliveredEmail> open = new ArrayList<>();
         for (int start = 0; start < ids.size() && open.size() < limit; start += IDS_PER_STATEMENT) {
             List<UUID> batch = ids.subList(start, Math.min(start + IDS_PER_STATEMENT, ids.size()));
-            Map<UUID, LossStatus> statuses = statusOf(batch);
+            Map<UUID, LossStatus> statuses =
+                    statusOf(batch.stream().filter(id -> !plain.containsKey(id)).toList());
             batch.stream()
                     .filter(id -> statuses.getOrDefault(id, LossStatus.NONE).isClosed())
                     .forEach(onClosed);
             batch.stream()
-                    .map(id -> statuses.getOrDefault(id, LossStatus.NONE))
-                    .filter(LossStatus::isOpen)
-                    .map(status -> requireNonNull(status.loss()))
+                    .flatMap(id -> plain.containsKey(id)
+                            ? Stream.of(plain.get(id))
+                            : statuses.getOrDefault(id, LossStatus.NONE).openLoss().stream())
                     .filter(loss -> loss.at().isAfter(lostAfter))
                     .limit(limit - open.size())
                     .forEach(open::add);
         }
         return open;
+    }
+
+    @Override
+    public Map<UUID, UndeliveredEmail> latestPlainLosses(Instant after, int limit) {
+        Field<Instant> receivedAt = tables.bounces().receivedAt();
+        return new PlainLossQuery(db, tables, hasLinks())
+                .among(unmarkedBounces()
+                        .and(isBounce())
+                        .and(receivedAt.gt(after))
+                        .orderBy(receivedAt.desc())
+                        .limit(limit)
+                        .getQuery());
     }
 
     @Override

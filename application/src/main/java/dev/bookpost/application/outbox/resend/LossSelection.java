@@ -9,12 +9,14 @@ import dev.bookpost.application.outbox.operations.Operations;
 import dev.bookpost.application.outbox.operations.SubjectFilter;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.health.UndeliveredEmail;
 import dev.bookpost.domain.outbox.resend.LossRepository;
 import dev.bookpost.domain.outbox.search.EmailQuery;
 import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OperatorTransactions;
 import dev.bookpost.domain.outbox.store.Portions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -52,18 +54,7 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
         BulkCursor cursor = BulkCursor.until(() -> found.get() == limit);
         new LossCandidates(operations.transactions(), query)
                 .forEach(LossRepository.Order.NEWEST_FIRST, cursor, READ_AT_ONCE, ids -> {
-                    Collection<LossRepository.OutlineWithStatus> read = operations
-                            .transactions()
-                            .manage(repository -> repository.losses().outlinesOf(ids))
-                            .values();
-                    ClosedMarks.addIfPossible(
-                            operations,
-                            read.stream()
-                                    .filter(each -> each.status().isClosed())
-                                    .map(each -> each.email().id())
-                                    .toList());
-                    List<LossRepository.OutlineWithStatus> batch = read.stream()
-                            .filter(this::isChosen)
+                    List<LossRepository.OutlineWithStatus> batch = readChosen(operations, ids).stream()
                             .sorted(Comparator.comparingLong(
                                     each -> -each.email().seq()))
                             .limit(limit - found.get())
@@ -72,6 +63,63 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
                     found.addAndGet(batch.size());
                 });
         return found.get() == limit;
+    }
+
+    /** Returns the losses of the emails that {@link #list} passes on, in the same order. In a large incident, it reads much less. */
+    public List<UndeliveredEmail> losses(Operations operations, int limit) {
+        List<UndeliveredEmail> found = new ArrayList<>();
+        Map<UUID, UndeliveredEmail> plain = new HashMap<>();
+        BulkCursor cursor = BulkCursor.until(() -> found.size() == limit);
+        new LossCandidates(operations.transactions(), query)
+                .forEach(LossRepository.Order.NEWEST_FIRST, cursor, READ_AT_ONCE, ids -> {
+                    // A narrow search must not pay for the whole incident, and plain losses come without their
+                    // subjects.
+                    if (cursor.isAtStart() && ids.size() == READ_AT_ONCE && subject == null) {
+                        plain.putAll(operations
+                                .transactions()
+                                .manage(repository -> repository.losses().latestPlainLosses(filter.after(), limit)));
+                    }
+                    chosenAmong(operations, ids, plain).stream()
+                            .limit(limit - found.size())
+                            .forEach(found::add);
+                });
+        return found;
+    }
+
+    private List<UndeliveredEmail> chosenAmong(
+            Operations operations, List<UUID> ids, Map<UUID, UndeliveredEmail> plain) {
+        Map<UUID, UndeliveredEmail> chosen = new HashMap<>();
+        List<UUID> others = new ArrayList<>();
+        for (UUID id : ids) {
+            UndeliveredEmail loss = plain.get(id);
+            if (loss == null) {
+                others.add(id);
+            } else if (!loss.at().isAfter(shownAt) && filter.matches(loss)) {
+                chosen.put(id, loss);
+            }
+        }
+        readChosen(operations, others)
+                .forEach(each -> chosen.put(
+                        each.email().id(), requireNonNull(each.status().loss())));
+        return ids.stream().filter(chosen::containsKey).map(chosen::get).toList();
+    }
+
+    /** Also marks the closed losses among the emails. */
+    private List<LossRepository.OutlineWithStatus> readChosen(Operations operations, List<UUID> ids) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        Collection<LossRepository.OutlineWithStatus> read = operations
+                .transactions()
+                .manage(repository -> repository.losses().outlinesOf(ids))
+                .values();
+        ClosedMarks.addIfPossible(
+                operations,
+                read.stream()
+                        .filter(each -> each.status().isClosed())
+                        .map(each -> each.email().id())
+                        .toList());
+        return read.stream().filter(this::isChosen).toList();
     }
 
     /** Passes on the emails that may be chosen, in the order of enqueueing. Check each batch with {@link #matching}. */

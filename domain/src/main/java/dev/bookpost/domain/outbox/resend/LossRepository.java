@@ -1,6 +1,7 @@
 package dev.bookpost.domain.outbox.resend;
 
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.health.UndeliveredEmail;
 import dev.bookpost.domain.outbox.health.UndeliveredList;
 import dev.bookpost.domain.outbox.search.EmailQuery;
 import java.time.Instant;
@@ -47,6 +48,13 @@ public interface LossRepository {
 
     /** Returns the open losses that were recorded after this time: up to the limit of bounced emails, and as many skipped ones. */
     UndeliveredList openAfter(Instant time, int limit);
+
+    /**
+     * Returns the plain losses among so many of the latest bounces after this time. Such an email was sent once and bounced once, has no
+     * copy and is none, and is neither dismissed nor erased, so it is open. Most losses of an incident are plain, and reading them here
+     * costs less than reading their status. An email that is left out may still be an open loss.
+     */
+    Map<UUID, UndeliveredEmail> latestPlainLosses(Instant after, int limit);
 
     /** Returns the first candidates that match a search. If that names its emails, all of them count as candidates. */
     List<Candidate> candidates(EmailQuery query, Order order, int limit);

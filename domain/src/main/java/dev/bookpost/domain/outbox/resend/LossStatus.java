@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.outbox.health.LossCause;
 import dev.bookpost.domain.outbox.health.UndeliveredEmail;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,11 @@ public record LossStatus(
     /** Whether it is undelivered, and neither repaired nor dismissed. Every count, list, report and action uses this rule. */
     public boolean isOpen() {
         return loss != null && dismissedAt == null && !isRepaired();
+    }
+
+    /** Returns its loss if that is open. */
+    public Optional<UndeliveredEmail> openLoss() {
+        return isOpen() ? Optional.ofNullable(loss) : Optional.empty();
     }
 
     /** Whether it is open, and already was at that time. */

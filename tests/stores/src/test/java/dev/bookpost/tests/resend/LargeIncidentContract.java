@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.resend.KeptRetention;
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.bounces.BounceDetails;
+import dev.bookpost.domain.outbox.bounces.NewBounce;
+import dev.bookpost.domain.outbox.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.health.UndeliveredList;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
+import dev.bookpost.domain.outbox.resend.LossStatus;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
@@ -12,9 +17,11 @@ import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.operations.ConsoleClient;
 import java.lang.reflect.Proxy;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -23,6 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +89,70 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
         assertThat(marked()).containsExactlyInAnyOrder(dismissed, skipped, resent);
         unsent.forEach(outbox::discard);
         assertThat(losses.undelivered()).containsExactly(withQueuedCopy, withDeadCopy);
+    }
+
+    @Test
+    void a_plain_loss_agrees_with_its_status_and_no_other_email_is_plain() {
+        List<UUID> plain = List.of(
+                bounced(welcome(ANN)),
+                bounced("gone@mail.example", "Hello", BounceType.HARD, "5.1.1"),
+                report(send(welcome(ANN)), BounceType.SOFT, "5.2.2", new BounceDetails("Full", true, false)),
+                report(
+                        send(welcome("listed@mail.example")),
+                        BounceType.HARD,
+                        null,
+                        new BounceDetails(null, false, true)),
+                report(bounced(welcome("angry@mail.example")), BounceType.COMPLAINT, null, BounceDetails.NONE));
+        UUID twice = report(bounced(welcome("twice@mail.example")), BounceType.HARD, "5.1.1", BounceDetails.NONE);
+        UUID resent = bounced(welcome(ANN));
+        UUID copy = outbox.resend(resent).id();
+        deliver();
+        report(copy, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
+        UUID uncertain = bounced(welcome(ANN));
+        Jdbc.query(
+                database.pool,
+                "update %s set uncertain = true where id = '%s'".formatted(database.historyTable(), uncertain));
+        submit(bounced(welcome(ANN)), "do=dismiss");
+        bounced(welcome(BOB));
+        outbox.erase(BOB);
+        report(send(welcome("reader@mail.example")), BounceType.COMPLAINT, null, BounceDetails.NONE);
+        report(die(commit(welcome(ANN))), BounceType.SOFT, "5.2.2", BounceDetails.NONE);
+        removeMarks();
+
+        Map<UUID, UndeliveredEmail> found =
+                database.store.manage(repository -> repository.losses().latestPlainLosses(Instant.EPOCH, 100));
+
+        assertThat(found).containsOnlyKeys(plain);
+        assertThat(database.store.<Map<UUID, LossStatus>>manage(
+                        repository -> repository.losses().statusOf(plain)))
+                .allSatisfy((id, status) -> assertThat(status.openLoss()).contains(found.get(id)));
+        assertThat(database.store
+                        .<UndeliveredList>readProblems(problems -> problems.undeliveredAfter(Instant.EPOCH))
+                        .emails())
+                .extracting(UndeliveredEmail::id)
+                .containsAll(plain)
+                .contains(twice, copy, uncertain)
+                .hasSize(plain.size() + 3);
+    }
+
+    private UUID report(UUID id, BounceType type, @Nullable String status, BounceDetails details) {
+        database.store.bounces().add(List.of(new NewBounce(id, type, status, details, true)));
+        return id;
+    }
+
+    @Test
+    @Tag("slow")
+    void a_long_list_has_plain_and_other_losses_in_one_order() {
+        addLosses(2_000);
+        UUID older = bounced(ANN, "Hello", BounceType.SOFT, "5.2.2");
+        UUID copy =
+                outbox.resend(bounced(ANN, "Hello", BounceType.SOFT, "5.2.2")).id();
+        deliver();
+        report(copy, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
+        UUID newer = bounced(ANN, "Hello", BounceType.SOFT, "5.2.2");
+
+        assertThat(losses.listed("?state=UNDELIVERED&cause=5.2.2")).containsExactly(newer, copy, older);
+        assertThat(losses.undelivered()).hasSize(2_003).startsWith(newer, copy, older);
     }
 
     @Test

@@ -1,14 +1,12 @@
 package dev.bookpost.http.outbox.console.list;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.bookpost.application.outbox.resend.LossFilter;
 import dev.bookpost.domain.outbox.health.LossCause;
 import dev.bookpost.domain.outbox.health.Overview;
+import dev.bookpost.domain.outbox.health.UndeliveredEmail;
 import dev.bookpost.domain.outbox.search.EmailQuery;
 import dev.bookpost.http.outbox.console.visit.LossSearch;
 import dev.bookpost.http.outbox.console.visit.Visit;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,23 +21,17 @@ import java.util.UUID;
 record UndeliveredResults(List<UUID> ids, List<LossCause> causes, boolean isCut) {
 
     static UndeliveredResults find(Visit visit, EmailQuery query, LossFilter filter, int limit) {
-        List<UUID> ids = new ArrayList<>();
+        List<UndeliveredEmail> losses =
+                LossSearch.undelivered(visit, query, filter).losses(visit.operations(), limit);
         Map<LossCause, Integer> counts = new LinkedHashMap<>();
-        boolean isCut = LossSearch.undelivered(visit, query, filter)
-                .list(
-                        visit.operations(),
-                        limit,
-                        batch -> batch.forEach(each -> {
-                            ids.add(each.email().id());
-                            counts.merge(requireNonNull(each.status().loss()).cause(), 1, Integer::sum);
-                        }));
+        losses.forEach(loss -> counts.merge(loss.cause(), 1, Integer::sum));
         return new UndeliveredResults(
-                ids,
+                losses.stream().map(UndeliveredEmail::id).toList(),
                 counts.entrySet().stream()
                         .sorted(Map.Entry.<LossCause, Integer>comparingByValue().reversed())
                         .map(Map.Entry::getKey)
                         .toList(),
-                isCut);
+                losses.size() == limit);
     }
 
     /** Returns the results of a list, with all the causes that its search could be filtered by. */
