@@ -62,7 +62,8 @@ final class MysqlInstallation implements AutoCloseable {
     }
 
     private String url(String database) {
-        return "jdbc:%s://127.0.0.1:%d/%s?user=root".formatted(name, server.port(), database);
+        String noTls = name.equals("mariadb") ? "&sslMode=disable" : ""; // its driver requires TLS by default
+        return "jdbc:%s://127.0.0.1:%d/%s?user=root%s".formatted(name, server.port(), database, noTls);
     }
 
     @Override
