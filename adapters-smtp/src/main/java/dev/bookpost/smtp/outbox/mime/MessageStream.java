@@ -1,9 +1,7 @@
 package dev.bookpost.smtp.outbox.mime;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import jakarta.mail.util.LineOutputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,20 +18,13 @@ import org.jspecify.annotations.NullMarked;
  * message.
  */
 @NullMarked
-public final class MessageStream extends SMTPOutputStream implements LineOutputStream {
+public final class MessageStream extends SMTPOutputStream {
 
     private static final int BUFFER_BYTES = 32 * 1024;
     private static final byte[] FINAL_DOT = ".\r\n".getBytes(US_ASCII);
 
     public MessageStream(OutputStream connection) {
         super(new BufferedOutputStream(connection, BUFFER_BYTES));
-    }
-
-    /** Without this, Jakarta Mail searches for a {@code StreamProvider} for each message, to get a stream that has it. */
-    @Override
-    public void writeln(String line) throws IOException {
-        write(line.getBytes(UTF_8));
-        writeln();
     }
 
     /** Skips the check of every byte. Together, the chunks must be lines that end in CRLF and do not start with a dot. */
