@@ -41,9 +41,9 @@
       </dependencies>
     </profile>
     <profile>
-      <id>simple-java-mail-8</id>
+      <id>simple-java-mail-9</id>
       <dependencies>
-        <dependency><groupId>org.simplejavamail</groupId><artifactId>simple-java-mail</artifactId><version>8.12.6</version></dependency>
+        <dependency><groupId>org.simplejavamail</groupId><artifactId>simple-java-mail</artifactId><version>9.3.10</version></dependency>
       </dependencies>
     </profile>
     <profile>

@@ -268,7 +268,7 @@ class PackagedSetupsTest extends PackagedJobFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"jdbc, simple-java-mail-9.", "jdbc simple-java-mail-8, simple-java-mail-8.12"})
+    @CsvSource({"jdbc, simple-java-mail-8.12", "jdbc simple-java-mail-9, simple-java-mail-9."})
     void an_email_with_every_option_is_sent_with_either_version_of_simple_java_mail(String profiles, String jar)
             throws IOException, InterruptedException {
         resolve(NEWEST, profiles);
@@ -306,7 +306,7 @@ class PackagedSetupsTest extends PackagedJobFixture {
     @Test
     void mail_libraries_that_do_not_fit_cause_a_warning_and_lose_no_email() throws IOException, InterruptedException {
         String database = "spring.datasource.url=" + h2();
-        resolve(NEWEST, "jdbc old-core-module");
+        resolve(NEWEST, "jdbc simple-java-mail-9 old-core-module");
 
         String log = run(
                 true,
@@ -321,7 +321,7 @@ class PackagedSetupsTest extends PackagedJobFixture {
         assertThat(log).containsPattern("WARN.*MailLibraryCheck.*Use Simple Java Mail 8.12 or 9");
         assertThat(server.recipients()).as(log).containsExactly("ann@mail.example");
 
-        resolve(NEWEST, "jdbc");
+        resolve(NEWEST, "jdbc simple-java-mail-9");
         run(true, sendingFrom(EveryOption.class), database); // the deduplication keys keep it from adding any
         assertThat(server.recipients()).hasSize(7);
     }
