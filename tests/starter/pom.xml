@@ -55,19 +55,20 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- The version in the Quarkus example, and a later one that ends a connection differently. -->
+          <!-- Versions of pools that end a connection in different ways. -->
           <execution>
-            <id>agroal-versions</id>
+            <id>pool-versions</id>
             <phase>process-test-classes</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
                 <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>3.0.1</version></artifactItem>
                 <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>3.0.1</version></artifactItem>
-                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>3.2.1</version></artifactItem>
-                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>3.2.1</version></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>3.3</version></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>3.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.tomcat</groupId><artifactId>tomcat-jdbc</artifactId><version>10.1.48</version></artifactItem>
               </artifactItems>
-              <outputDirectory>${project.build.directory}/lib-agroal</outputDirectory>
+              <outputDirectory>${project.build.directory}/lib-pools</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -43,7 +43,7 @@ final class Pools {
     }
 
     /** Agroal's settings have anonymous classes, whose methods can be called only through their interfaces. */
-    private static Optional<Object> read(Object target, String getter) {
+    static Optional<Object> read(Object target, String getter) {
         return Stream.concat(
                         Stream.of(target.getClass()),
                         Stream.of(target.getClass().getInterfaces()))

@@ -1,11 +1,13 @@
 package dev.bookpost.persistence.jdbc;
 
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.sql.PooledConnection;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -97,10 +99,21 @@ enum TestedPool {
     private Optional<Object> handleIn(Connection layer) {
         try {
             Class<?> type = Class.forName(handleClass, false, layer.getClass().getClassLoader());
+            if (this == TOMCAT && layer.isWrapperFor(PooledConnection.class)) {
+                return behindInterceptors(Proxy.getInvocationHandler(layer.unwrap(PooledConnection.class)))
+                        .filter(type::isInstance);
+            }
             return Optional.<Object>ofNullable(type.isInstance(layer) ? layer : layer.unwrap(type))
                     .filter(type::isInstance);
         } catch (ClassNotFoundException | SQLException | RuntimeException anotherPool) {
             return Optional.empty();
         }
+    }
+
+    /** Newer versions of Tomcat unwrap only to their proxy. The last of its interceptors has the handle. */
+    private static Optional<Object> behindInterceptors(Object interceptor) {
+        return Pools.read(interceptor, "getNext")
+                .flatMap(TestedPool::behindInterceptors)
+                .or(() -> Pools.read(interceptor, "getConnection"));
     }
 }

@@ -104,11 +104,12 @@ public abstract class PoolsContract {
             pool.reclaimAfterSeconds().accept(300);
             try (ConfigurableApplicationContext context = StarterContract.run(pool.source(), gateway)) {
                 stopOutbox(context);
-                pool.source().getConnection();
-                pool.source().getConnection();
+                Connection first = pool.source().getConnection();
+                Connection second = pool.source().getConnection();
 
                 pool.reclaimAfterSeconds().accept(1);
-                Eventually.until(() -> pool.inUse().getAsInt() <= 1); // it has taken those two back
+                Eventually.until(() ->
+                        isClosed(first) && isClosed(second)); // a count could include one of them, and not the spare
 
                 awaitSpare(pool, kind);
                 pool.reclaimAfterSeconds().accept(300); // or a slow machine would lose the requests' connections
@@ -174,6 +175,14 @@ public abstract class PoolsContract {
     }
 
     /** The outbox must be stopped, so that a connection in use can only be the spare. */
+    private static boolean isClosed(Connection connection) {
+        try {
+            return connection.isClosed();
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     private static void awaitSpare(TestPool pool, Kind kind) {
         Eventually.until(() -> pool.inUse().getAsInt() == kind.reserved);
     }

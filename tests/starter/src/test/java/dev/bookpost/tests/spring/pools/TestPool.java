@@ -7,7 +7,7 @@ import com.alibaba.druid.pool.DruidDataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
-import dev.bookpost.tests.spring.AgroalVersions;
+import dev.bookpost.tests.spring.PoolVersions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -131,7 +131,32 @@ record TestPool(
             String database = url.startsWith("jdbc:postgresql") ? "PostgreSQL" : "MySQL";
             settings.put("exceptionSorter", "io.agroal.api.exceptionsorter." + database + "ExceptionSorter");
         }
-        DataSource pool = AgroalVersions.open(version, settings);
+        DataSource pool = PoolVersions.agroal(version, settings);
+        return withoutControls(pool, (AutoCloseable) pool);
+    }
+
+    static TestPool tomcat(String url, String version) {
+        DataSource pool = PoolVersions.tomcat(version);
+        new BeanWrapperImpl(pool)
+                .setPropertyValues(Map.of(
+                        "url",
+                        url,
+                        "driverClassName",
+                        DatabaseDriver.fromJdbcUrl(url).getDriverClassName(),
+                        "initialSize",
+                        0,
+                        "minIdle",
+                        0,
+                        "maxIdle",
+                        SIZE,
+                        "maxActive",
+                        SIZE,
+                        "maxWait",
+                        WAIT.toMillis()));
+        return withoutControls(pool, () -> ReflectionTestUtils.invokeMethod(pool, "close", true));
+    }
+
+    private static TestPool withoutControls(DataSource pool, AutoCloseable closer) {
         return new TestPool(
                 pool,
                 () -> {
@@ -146,7 +171,7 @@ record TestPool(
                 () -> {
                     throw new UnsupportedOperationException();
                 },
-                (AutoCloseable) pool);
+                closer);
     }
 
     TestPool behindLazyProxy() {

@@ -8,20 +8,25 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.BeanUtils;
+import org.springframework.util.ClassUtils;
 
-/** Opens pools of the Agroal versions that the build copies to {@code target/lib-agroal}, each in a class loader of its own. */
+/** Opens pools of the versions that the build copies to {@code target/lib-pools}, each in a class loader of its own. */
 @NullMarked
-public final class AgroalVersions {
+public final class PoolVersions {
 
     private static final Map<String, ClassLoader> LOADERS = new ConcurrentHashMap<>();
 
-    private AgroalVersions() {}
+    private PoolVersions() {}
 
     /** Takes the settings of Agroal's {@code AgroalPropertiesReader}. */
-    public static DataSource open(String version, Map<String, String> settings) {
-        ClassLoader loader = LOADERS.computeIfAbsent(version, VersionLoader::new);
+    public static DataSource agroal(String version, Map<String, String> settings) {
+        ClassLoader loader = LOADERS.computeIfAbsent(
+                "Agroal " + version,
+                key -> new VersionLoader("io.agroal.", "agroal-api-" + version, "agroal-pool-" + version));
         Thread thread = Thread.currentThread();
         ClassLoader previous = thread.getContextClassLoader();
         thread.setContextClassLoader(loader); // Agroal loads the exception sorter with it.
@@ -41,18 +46,27 @@ public final class AgroalVersions {
         }
     }
 
-    /** Hides the Agroal on the class path, and shares everything else, such as the drivers. */
+    /** Returns a pool that is not configured yet. */
+    public static DataSource tomcat(String version) {
+        ClassLoader loader = LOADERS.computeIfAbsent(
+                "Tomcat " + version, key -> new VersionLoader("org.apache.tomcat.jdbc.", "tomcat-jdbc-" + version));
+        return BeanUtils.instantiateClass(
+                ClassUtils.resolveClassName("org.apache.tomcat.jdbc.pool.DataSource", loader), DataSource.class);
+    }
+
+    /** Hides the version on the class path, and shares everything else, such as the drivers. */
     private static final class VersionLoader extends URLClassLoader {
 
-        VersionLoader(String version) {
-            super(new URL[] {jar("api", version), jar("pool", version)}, AgroalVersions.class.getClassLoader());
+        private final String ownPackage;
+
+        VersionLoader(String ownPackage, String... jars) {
+            super(Stream.of(jars).map(VersionLoader::jar).toArray(URL[]::new), PoolVersions.class.getClassLoader());
+            this.ownPackage = ownPackage;
         }
 
-        private static URL jar(String part, String version) {
+        private static URL jar(String name) {
             try {
-                return Path.of("target", "lib-agroal", "agroal-" + part + "-" + version + ".jar")
-                        .toUri()
-                        .toURL();
+                return Path.of("target", "lib-pools", name + ".jar").toUri().toURL();
             } catch (MalformedURLException e) {
                 throw new IllegalArgumentException(e);
             }
@@ -60,7 +74,7 @@ public final class AgroalVersions {
 
         @Override
         protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (!name.startsWith("io.agroal.")) {
+            if (!name.startsWith(ownPackage)) {
                 return super.loadClass(name, resolve);
             }
             Class<?> loaded = findLoadedClass(name);
