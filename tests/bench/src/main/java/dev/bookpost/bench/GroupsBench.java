@@ -15,21 +15,29 @@ final class GroupsBench {
     private static final int OTHERS = 20_000;
     private static final int ROUNDS = 5;
 
+    /** Emails per second, of the others and of the group meanwhile. */
+    private record Rates(double others, double group) {}
+
     private GroupsBench() {}
 
     static void run(BenchRun run) throws IOException, ExecutionException, InterruptedException {
-        try (Installation site = new Installation(run)) {
-            site.serve();
-            DrainBench.sendBacklog(site, run.size(OTHERS));
-            List<List<Double>> rates = run.inTurns(
-                    List.of(run.size(GROUP), 0), 1, ROUNDS, group -> rateOfOthers(site, group, run.size(OTHERS)));
-            run.report("Emails per second, alone", rates.getLast());
-            run.reportRatio("Rate beside a new group of 50,000 / alone", rates.getFirst(), rates.getLast());
+        try (Sides sides = Sides.open(run)) {
+            for (Installation site : sides.sites()) {
+                site.serve("--outbox-poll=PT0.1S"); // a plain INSERT wakes no dispatcher
+                DrainBench.sendBacklog(site, run.size(OTHERS));
+                List<List<Rates>> rates = run.inTurns(
+                        List.of(run.size(GROUP), 0), 0, ROUNDS, group -> send(site, group, run.size(OTHERS)));
+                run.heading(site.equals(sides.sites().getFirst()) ? "The current code" : "The baseline");
+                run.report("Emails per second, alone", rates.getLast(), Rates::others);
+                run.reportRatio(
+                        "Rate beside a new group of 50,000 / alone", rates.getFirst(), rates.getLast(), Rates::others);
+                run.report("The group's emails per second meanwhile", rates.getFirst(), Rates::group);
+            }
         }
     }
 
     /** The time includes the wait for the first claim, because the group may be what delays it. */
-    private static double rateOfOthers(Installation site, int group, int others) throws InterruptedException {
+    private static Rates send(Installation site, int group, int others) throws InterruptedException {
         site.sql.transaction(transaction -> {
             // The commit makes everything due at once, so that nothing can be prepared for the group beforehand.
             Installation.enqueue(transaction.dsl(), group, "long");
@@ -41,10 +49,11 @@ final class GroupsBench {
         while (site.sql.fetchExists(DSL.table("email_outbox"), DSL.condition("seq > ?", last - others))) {
             TimeUnit.MILLISECONDS.sleep(20);
         }
-        double rate = others * 1e9 / (System.nanoTime() - start);
+        double seconds = (System.nanoTime() - start) / 1e9;
+        Rates rates = new Rates(others / seconds, site.sink.surplus() / seconds);
         site.sql.execute("truncate email_outbox cascade");
         TimeUnit.SECONDS.sleep(1); // for an email of the group that is in flight
         site.sink.await(site.sink.surplus());
-        return rate;
+        return rates;
     }
 }

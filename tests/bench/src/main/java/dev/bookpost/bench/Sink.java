@@ -1,5 +1,6 @@
 package dev.bookpost.bench;
 
+import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
@@ -68,12 +69,15 @@ final class Sink {
 
     private Void serve(Socket client) throws IOException {
         client.setTcpNoDelay(true);
-        byte[] received = new byte[1 << 21]; // no mail is larger
+        byte[] received = new byte[1 << 16];
         int size = 0;
         boolean mail = false;
         answer(client, "220 sink");
         for (int read; (read = client.getInputStream().read(received, size, received.length - size)) > 0; ) {
             size += read;
+            if (size == received.length) {
+                received = Arrays.copyOf(received, 2 * size);
+            }
             String end = new String(received, Math.max(0, size - 5), Math.min(5, size), US_ASCII);
             if (end.endsWith(mail ? "\r\n.\r\n" : "\r\n")) {
                 if (mail) {
