@@ -173,12 +173,12 @@ abstract class MysqlContracts {
     @Tag("full")
     @Tag("databases")
     void a_user_who_may_not_create_tables_is_told_what_to_do() {
-        String url = server().createDatabase().replaceFirst("\\?.*", "");
-        String name = url.substring(url.lastIndexOf('/') + 1);
+        String url = server().createDatabase();
+        String name = url.substring(url.lastIndexOf('/') + 1, url.indexOf('?'));
         String accounts = name + "@'%', " + name + "@'localhost'";
         server().query("create user " + accounts);
         server().query("grant select, insert, update, delete on " + name + ".* to " + accounts);
-        try (HikariDataSource pool = Jdbc.pool(url + "?user=" + name, 4)) {
+        try (HikariDataSource pool = Jdbc.pool(MysqlServer.urlForUser(url, name), 4)) {
             assertThatThrownBy(() -> MailOutbox.builder(pool).build())
                     .hasMessageContainingAll("Grant it CREATE, ALTER and INDEX", "bookpost.outbox.migrate=false");
 

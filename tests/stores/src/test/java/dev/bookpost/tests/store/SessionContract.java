@@ -175,7 +175,7 @@ abstract class SessionContract extends StoreFixture {
         String accounts = name + "@'%', " + name + "@'localhost'";
         server().query("create user " + accounts);
         server().query("grant " + granted + " on " + name + ".* to " + accounts);
-        try (HikariDataSource pool = Jdbc.pool(database.url.replaceFirst("\\?.*", "?user=" + name), 1);
+        try (HikariDataSource pool = Jdbc.pool(MysqlServer.urlForUser(database.url, name), 1);
                 JdbcMailOutbox own = builder(pool).skipMigrations().build()) {
             assertThatThrownBy(own::start).hasMessageContaining(missing + " command denied");
             assertThat(own.isRunning()).isFalse();

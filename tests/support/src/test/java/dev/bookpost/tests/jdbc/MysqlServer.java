@@ -106,6 +106,11 @@ public final class MysqlServer implements AutoCloseable {
                 .formatted(product.label(), host, port, product == Product.MYSQL ? "DISABLED" : "disable");
     }
 
+    /** Returns the URL with another user, who has no password. It keeps the other options, such as those for TLS. */
+    public static String urlForUser(String url, String user) {
+        return url.replaceAll("\\b(user|password)=[^&]*&?", "").replace("?", "?user=" + user + "&");
+    }
+
     private void awaitConnection() {
         Eventually.within(STARTUP, () -> {
             if (local != null) {
