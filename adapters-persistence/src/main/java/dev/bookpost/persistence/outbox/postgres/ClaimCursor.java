@@ -25,7 +25,8 @@ import org.jspecify.annotations.NullMarked;
  * beginning twice a second, and whenever the cursor does not fill a batch.
  *
  * <p>That search is slow while it must step over a new, long group that is not parked yet. It then gets only a tenth of
- * the time. For example, after a search of 300 ms, claims continue from the cursor for three seconds.
+ * the time. For example, if it takes 300 ms longer than a search from the cursor, claims continue from the cursor for three
+ * seconds. A group whose next email is behind the cursor waits that long too.
  */
 @NullMarked
 public final class ClaimCursor {
@@ -62,6 +63,9 @@ public final class ClaimCursor {
     /** Urgent and bulk emails have separate queries. */
     private final Map<SqlTemplate, Scan> scans = new ConcurrentHashMap<>();
 
+    /** How long the latest search from the cursor took. It includes what every search costs, such as the round trip. */
+    private volatile long usualSearchTime;
+
     private final LongSupplier clock;
     private final ParkedGroups parkedGroups;
 
@@ -75,7 +79,7 @@ public final class ClaimCursor {
         parkedGroups = new ParkedGroups(clock);
     }
 
-    /** Whether the previous claim filled its batch. */
+    /** Whether a scan is under way, because claims have been filling their batches. */
     boolean isBusy() {
         return !scans.isEmpty();
     }
@@ -91,17 +95,17 @@ public final class ClaimCursor {
     List<Found> next(SqlTemplate query, int limit, Function<Position, List<Found>> lockAfter) {
         Scan scan = scans.remove(query);
         List<Found> found = List.of();
-        if (scan != null && limit > 1 && clock.getAsLong() - scan.startedAt() < scan.length()) {
+        long start = clock.getAsLong();
+        if (scan != null && limit > 1 && start - scan.startedAt() < scan.length()) {
             found = lockAfter.apply(scan.reached());
+            usualSearchTime = clock.getAsLong() - start;
         }
         if (scan == null || found.size() < limit) {
-            long before = clock.getAsLong();
+            start = clock.getAsLong();
             found = lockAfter.apply(Position.START);
-            long now = clock.getAsLong();
-            scan = new Scan(
-                    Position.START,
-                    now,
-                    Math.clamp(REST_PER_SEARCH_TIME * (now - before), RESTART_AFTER, LATEST_RESTART));
+            long end = clock.getAsLong();
+            long rest = REST_PER_SEARCH_TIME * (end - start - usualSearchTime);
+            scan = new Scan(Position.START, end, Math.clamp(rest, RESTART_AFTER, LATEST_RESTART));
         }
         // A claim of one follows a failed claim, which was rolled back, and must find the same email every time.
         if (limit > 1 && found.size() == limit) {

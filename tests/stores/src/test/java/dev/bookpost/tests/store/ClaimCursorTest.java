@@ -76,6 +76,21 @@ class ClaimCursorTest {
         assertThat(claim()).hasSize(20).startsWith("late");
     }
 
+    @Test
+    void the_distance_to_the_database_does_not_make_a_search_slow() throws SQLException {
+        DATABASE.execute(ADD_EMAILS.formatted("earlier", 40));
+        searchTime = Duration.ofMillis(300);
+        claim();
+        claim(); // from the cursor
+        assertThat(claim()).isEmpty();
+        commitBehindCursor(200);
+        searchTime = Duration.ZERO;
+
+        now += Duration.ofMillis(500).toNanos();
+
+        assertThat(claim()).hasSize(20).startsWith("late");
+    }
+
     @ParameterizedTest
     @CsvSource({"PT0.05S, true", "PT0.3S, false"})
     void an_unparked_email_restarts_only_a_quick_search(Duration search, boolean isFoundAtOnce) throws SQLException {
