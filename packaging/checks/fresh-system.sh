@@ -22,6 +22,10 @@ if [ "$mode" != root ]; then
   fi
 fi
 
+# Debian's own Maven is too old, so the system gets a copy of this machine's.
+mkdir -p "$system/opt/maven"
+cp -RL "$(mvn --batch-mode --version | sed -n 's/^Maven home: //p')/." "$system/opt/maven"
+
 rm -rf "$system$home"/{bookpost,.local/share/bookpost}
 git clone --quiet "file://$root" "$system$home/bookpost"
 chroot "$system" chown -R "$user" "$home"
@@ -31,7 +35,7 @@ chroot "$system" chown -R "$user" "$home"
 # shellcheck disable=SC2016
 enter=(unshare --mount --mount-proc="$system/proc" sh -c 'mount -t tmpfs shm "$1/dev/shm" && exec chroot "$@"' sh "$system"
   setpriv --reuid "$user" --regid "$user" --init-groups env -i --chdir "$home/bookpost"
-  "HOME=$home" PATH=/usr/sbin:/usr/bin BOOKPOST_YES=true "BOOKPOST_JDK_URL=$jdk_url" "CI=${CI:-}")
+  "HOME=$home" PATH=/usr/sbin:/usr/bin:/opt/maven/bin BOOKPOST_YES=true "BOOKPOST_JDK_URL=$jdk_url" "CI=${CI:-}")
 
 start "${enter[@]}" "${settings[@]}" ./bookpost demo --http-port "$port"
 main_job

@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
@@ -62,7 +63,7 @@ public record Relay(String host, int port, Security security, String user, Strin
             });
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
-        } catch (TimeoutException | InterruptedException e) {
+        } catch (TimeoutException e) {
             throw new SocketTimeoutException("Connect timed out"); // closing the socket ends the thread
         }
     }
@@ -71,16 +72,21 @@ public record Relay(String host, int port, Security security, String user, Strin
     private InetAddress[] lookUp(long endNanos) throws IOException {
         try {
             return await("relay-look-up", endNanos - System.nanoTime(), () -> InetAddress.getAllByName(host));
-        } catch (ExecutionException | TimeoutException | InterruptedException e) {
+        } catch (ExecutionException | TimeoutException e) {
             throw new IOException("the host name cannot be resolved", e);
         }
     }
 
     private static <T> T await(String threadName, long nanos, Callable<T> work)
-            throws ExecutionException, TimeoutException, InterruptedException {
+            throws ExecutionException, TimeoutException, InterruptedIOException {
         FutureTask<T> task = new FutureTask<>(work);
         Thread.ofPlatform().daemon().name(threadName).start(task);
-        return task.get(nanos, TimeUnit.NANOSECONDS);
+        try {
+            return task.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while connecting");
+        }
     }
 
     /** Some relays repeat what they do not understand. */

@@ -72,8 +72,8 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
         BulkCursor cursor = BulkCursor.until(() -> found.size() == limit);
         new LossCandidates(operations.transactions(), query)
                 .forEach(LossRepository.Order.NEWEST_FIRST, cursor, READ_AT_ONCE, ids -> {
-                    // A narrow search must not pay for the whole incident, and plain losses come without their
-                    // subjects.
+                    // Only a full first batch makes it worth reading the whole incident.
+                    // Plain losses have no subject, so a search by subject cannot use them.
                     if (cursor.isAtStart() && ids.size() == READ_AT_ONCE && subject == null) {
                         plain.putAll(operations
                                 .transactions()
@@ -94,7 +94,7 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
             UndeliveredEmail loss = plain.get(id);
             if (loss == null) {
                 others.add(id);
-            } else if (!loss.at().isAfter(shownAt) && filter.matches(loss)) {
+            } else if (isChosen(loss)) {
                 chosen.put(id, loss);
             }
         }
@@ -144,8 +144,12 @@ public record LossSelection(EmailQuery query, @Nullable SubjectFilter subject, L
     /** Applies the conditions that the database cannot. */
     private boolean isChosen(LossRepository.OutlineWithStatus loss) {
         return loss.status().isOpenSince(shownAt)
-                && filter.matches(requireNonNull(loss.status().loss()))
+                && isChosen(requireNonNull(loss.status().loss()))
                 && (subject == null || subject.matches(loss.email().keptSubject()));
+    }
+
+    private boolean isChosen(UndeliveredEmail openLoss) {
+        return !openLoss.at().isAfter(shownAt) && filter.matches(openLoss);
     }
 
     static List<TrackedMail> find(OperatorRepository repository, EmailQuery query, Collection<UUID> ids) {

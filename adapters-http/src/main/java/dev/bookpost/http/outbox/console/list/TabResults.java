@@ -64,8 +64,8 @@ public record TabResults(
                 counts.isEmpty()
                         ? count(visit, inTab)
                         : new LossQueries.Count(found.ids().size(), !found.isCut()));
-        // Naming 10,000 emails would cost more than the rest of the first page. Some spare ones replace any that are
-        // deleted meanwhile.
+        // A query with 10,000 ids would cost more than the rest of the first page.
+        // The spare ids replace emails that are deleted meanwhile.
         EmailQuery onPage = visit.parameters().page(ListPage.ROWS).after() == null
                 ? whole.among(found.ids().stream().limit(2L * ListPage.ROWS).toList())
                 : inTab;

@@ -53,7 +53,7 @@ import org.springframework.util.StringUtils;
  *     header. By default, it never expires.
  * @param spareConnections Maximum number of extra database connections for threads that already hold one, or find the
  *     pool full. With 0, they use the application's pool.
- * @param shutdownWait How long shutdown waits for due emails to be sent. Unless it is set, a job that ends by itself waits for its own.
+ * @param shutdownWait How long shutdown waits for due emails to be sent. Unless it is set, a job that ends by itself waits for its own emails.
  */
 @ConfigurationProperties("bookpost.outbox")
 @NullMarked
