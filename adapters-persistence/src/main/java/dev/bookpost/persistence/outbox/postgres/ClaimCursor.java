@@ -23,17 +23,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>An email can appear behind the cursor, for example through a late commit. So the search starts again from the
  * beginning twice a second, and whenever the cursor does not fill a batch.
- *
- * <p>That search is slow while it must step over a new, long group that is not parked yet. It then gets only a tenth of
- * the time. For example, if it takes 300 ms longer than a search from the cursor, claims continue from the cursor for three
- * seconds. A group whose next email is behind the cursor waits that long too.
  */
 @NullMarked
 public final class ClaimCursor {
 
     private static final long RESTART_AFTER = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long LATEST_RESTART = TimeUnit.SECONDS.toNanos(5);
-    private static final int REST_PER_SEARCH_TIME = 10;
 
     /** A place in the index of due emails. */
     record Position(OffsetDateTime time, long seq) {
@@ -52,19 +46,10 @@ public final class ClaimCursor {
     /** A locked email. If it is large, its contents are still empty. */
     record Found(Mail mail, int bytes, Position position) {}
 
-    /** Times are in nanoseconds. The scan lasts that long, unless it runs out of emails. */
-    private record Scan(Position reached, long startedAt, long length) {
-
-        boolean wasSlowToStart() {
-            return length > RESTART_AFTER;
-        }
-    }
+    private record Scan(Position reached, long startedAt) {}
 
     /** Urgent and bulk emails have separate queries. */
     private final Map<SqlTemplate, Scan> scans = new ConcurrentHashMap<>();
-
-    /** How long the latest search from the cursor took. It includes what every search costs, such as the round trip. */
-    private volatile long usualSearchTime;
 
     private final LongSupplier clock;
     private final ParkedGroups parkedGroups;
@@ -79,15 +64,10 @@ public final class ClaimCursor {
         parkedGroups = new ParkedGroups(clock);
     }
 
-    /** Whether a scan is under way, because claims have been filling their batches. */
-    boolean isBusy() {
-        return !scans.isEmpty();
-    }
-
-    /** Brings back the parked emails whose turn is near. They appear behind the cursor, so it starts again, unless that is slow. */
+    /** Brings back the parked emails whose turn is near. They appear behind the cursor, so it starts again. */
     void unpark(DSLContext db) {
-        if (parkedGroups.unparkNext(db, isBusy())) {
-            scans.values().removeIf(scan -> !scan.wasSlowToStart());
+        if (parkedGroups.unparkNext(db, !scans.isEmpty())) {
+            scans.clear();
         }
     }
 
@@ -95,21 +75,16 @@ public final class ClaimCursor {
     List<Found> next(SqlTemplate query, int limit, Function<Position, List<Found>> lockAfter) {
         Scan scan = scans.remove(query);
         List<Found> found = List.of();
-        long start = clock.getAsLong();
-        if (scan != null && limit > 1 && start - scan.startedAt() < scan.length()) {
+        if (scan != null && limit > 1 && clock.getAsLong() - scan.startedAt() < RESTART_AFTER) {
             found = lockAfter.apply(scan.reached());
-            usualSearchTime = clock.getAsLong() - start;
         }
         if (scan == null || found.size() < limit) {
-            start = clock.getAsLong();
             found = lockAfter.apply(Position.START);
-            long end = clock.getAsLong();
-            long rest = REST_PER_SEARCH_TIME * (end - start - usualSearchTime);
-            scan = new Scan(Position.START, end, Math.clamp(rest, RESTART_AFTER, LATEST_RESTART));
+            scan = new Scan(Position.START, clock.getAsLong());
         }
         // A claim of one follows a failed claim, which was rolled back, and must find the same email every time.
         if (limit > 1 && found.size() == limit) {
-            scans.put(query, new Scan(found.getLast().position(), scan.startedAt(), scan.length()));
+            scans.put(query, new Scan(found.getLast().position(), scan.startedAt()));
         }
         return found;
     }

@@ -128,8 +128,7 @@ public final class JooqOutboxStore implements OutboxStore {
 
     @Override
     public boolean parkLongGroups() {
-        // Parking rewrites each email, so during a backlog it takes one step for each period.
-        return dispatcherTransactions.call(ParkedGroups::park) > 0 && !cursor.isBusy();
+        return dispatcherTransactions.call(ParkedGroups::park) > 0;
     }
 
     @Override

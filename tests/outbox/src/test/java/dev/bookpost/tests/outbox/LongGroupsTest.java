@@ -46,20 +46,6 @@ class LongGroupsTest extends OutboxFixture {
     }
 
     @Test
-    void parking_pauses_between_its_steps_only_while_claims_fill_their_batches() {
-        enqueueGroup(16_000);
-        enqueue(30, "other.example");
-        assertThat(store.parkLongGroups()).isTrue();
-
-        assertThat(store.<List<Mail>>call(outbox -> outbox.lockDue(20))).hasSize(20);
-        assertThat(store.parkLongGroups()).isFalse();
-        assertThat(count("next_attempt_at > now()")).isEqualTo(2 * 4_995);
-
-        assertThat(store.<List<Mail>>call(outbox -> outbox.lockDue(40))).hasSize(31);
-        assertThat(store.parkLongGroups()).isTrue();
-    }
-
-    @Test
     void many_interleaved_groups_are_parked_once_their_first_emails_have_gone() {
         enqueue(2_000, "group.example");
         db.execute("update email_outbox set group_key = seq % 200");

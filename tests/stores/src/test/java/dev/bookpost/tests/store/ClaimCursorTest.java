@@ -24,8 +24,6 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Claims from a real database, on a simulated clock. */
 class ClaimCursorTest {
@@ -37,8 +35,7 @@ class ClaimCursorTest {
             select '%s', 1, gen_random_uuid(), 'ann@mail.example', 'en', '{}' from generate_series(1, %d)""";
 
     private long now;
-    private Duration searchTime = Duration.ZERO;
-    private final ClaimCursor cursor = new ClaimCursor(() -> now += searchTime.toNanos());
+    private final ClaimCursor cursor = new ClaimCursor(() -> now);
     private final HikariDataSource pool = TestDatabase.pool(DATABASE.url(), 1);
     private final JdbcTransactions transactions = JdbcTransactions.forDispatcher(pool, null);
 
@@ -60,54 +57,6 @@ class ClaimCursorTest {
         now += DispatcherSettings.DEFAULT.poll().toNanos();
 
         assertThat(claim()).hasSize(20).startsWith("late");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"PT0.3S, PT3S", "PT1M, PT5S"})
-    void a_slow_search_from_the_beginning_is_repeated_later(Duration search, Duration rest) throws SQLException {
-        searchTime = search;
-        commitBehindCursor(200);
-        searchTime = Duration.ZERO;
-
-        now += rest.toNanos() - 1;
-        assertThat(claim()).hasSize(20).doesNotContain("late");
-
-        now++;
-        assertThat(claim()).hasSize(20).startsWith("late");
-    }
-
-    @Test
-    void the_distance_to_the_database_does_not_make_a_search_slow() throws SQLException {
-        DATABASE.execute(ADD_EMAILS.formatted("earlier", 40));
-        searchTime = Duration.ofMillis(300);
-        claim();
-        claim(); // from the cursor
-        assertThat(claim()).isEmpty();
-        commitBehindCursor(200);
-        searchTime = Duration.ZERO;
-
-        now += Duration.ofMillis(500).toNanos();
-
-        assertThat(claim()).hasSize(20).startsWith("late");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"PT0.05S, true", "PT0.3S, false"})
-    void an_unparked_email_restarts_only_a_quick_search(Duration search, boolean isFoundAtOnce) throws SQLException {
-        DATABASE.execute(ADD_EMAILS.formatted("parked", 1));
-        DATABASE.execute(
-                "update email_outbox set group_key = 'long', next_attempt_at = now() + interval '10 min', parked_until = now() + interval '10 min'");
-        DATABASE.execute(ADD_EMAILS.formatted("backlog", 200));
-        searchTime = search;
-        try (Connection other = DriverManager.getConnection(DATABASE.url())) {
-            other.setAutoCommit(false);
-            DSL.using(other).execute("select from email_outbox where kind = 'parked' for update");
-            assertThat(claim()).hasSize(20).doesNotContain("parked");
-            other.rollback();
-        }
-        searchTime = Duration.ZERO;
-
-        assertThat(claim().contains("parked")).isEqualTo(isFoundAtOnce);
     }
 
     @Test
