@@ -69,7 +69,7 @@ final class MysqlPeer {
                                 .smtp(MailServer.unencrypted("localhost", port))
                                 .from(LibraryPeer.FROM)
                                 .open()
-                        : startScheduler(mode, pool, port);
+                        : Scheduled.start(mode, pool, port);
                 try (sending) {
                     commands.readLine();
                 }
@@ -85,52 +85,58 @@ final class MysqlPeer {
                 .html(LibraryPeer.HTML);
     }
 
-    private static AutoCloseable startScheduler(Mode mode, DataSource pool, int port) {
-        DispatcherSettings defaults = DispatcherSettings.DEFAULT;
-        EmailAddress from = new EmailAddress(LibraryPeer.FROM);
-        Relay relay = new Relay("localhost", port, Relay.Security.NONE, null, null);
-        SmtpMailGateway gateway = new SmtpMailGateway(
-                relay,
-                from,
-                new ApplicationComposer(from, null),
-                defaults.sendDeadline(),
-                SmtpOptions.DEFAULT,
-                SmtpProvider.of(relay));
-        SchedulerBuilder builder = Scheduler.create(
-                        pool,
-                        Tasks.oneTime("mail", String.class)
-                                .execute((task, context) -> gateway.send(mail(task.getData()))))
-                .threads(defaults.senders())
-                .pollingInterval(defaults.poll())
-                .alwaysPersistTimestampInUTC();
-        Scheduler scheduler = mode == Mode.FETCH
-                ? builder.pollUsingFetch(4, 20).build()
-                : builder.pollUsingLockAndFetch(4, 20).build();
-        scheduler.start();
-        return () -> {
-            scheduler.stop();
-            gateway.close();
-        };
-    }
+    /** It uses classes that a baseline release may not have. In a class of its own, they are not loaded for the library. */
+    private static final class Scheduled {
 
-    private static Mail mail(String payload) {
-        UUID id = UUID.randomUUID();
-        Instant now = InstantSource.system().instant();
-        return new Mail(
-                id,
-                "email",
-                id,
-                LibraryPeer.TO,
-                Locale.ENGLISH,
-                payload,
-                now,
-                null,
-                false,
-                now,
-                null,
-                List.of(),
-                id,
-                null,
-                null);
+        private Scheduled() {}
+
+        static AutoCloseable start(Mode mode, DataSource pool, int port) {
+            DispatcherSettings defaults = DispatcherSettings.DEFAULT;
+            EmailAddress from = new EmailAddress(LibraryPeer.FROM);
+            Relay relay = new Relay("localhost", port, Relay.Security.NONE, null, null);
+            SmtpMailGateway gateway = new SmtpMailGateway(
+                    relay,
+                    from,
+                    new ApplicationComposer(from, null),
+                    defaults.sendDeadline(),
+                    SmtpOptions.DEFAULT,
+                    SmtpProvider.of(relay));
+            SchedulerBuilder builder = Scheduler.create(
+                            pool,
+                            Tasks.oneTime("mail", String.class)
+                                    .execute((task, context) -> gateway.send(mail(task.getData()))))
+                    .threads(defaults.senders())
+                    .pollingInterval(defaults.poll())
+                    .alwaysPersistTimestampInUTC();
+            Scheduler scheduler = mode == Mode.FETCH
+                    ? builder.pollUsingFetch(4, 20).build()
+                    : builder.pollUsingLockAndFetch(4, 20).build();
+            scheduler.start();
+            return () -> {
+                scheduler.stop();
+                gateway.close();
+            };
+        }
+
+        private static Mail mail(String payload) {
+            UUID id = UUID.randomUUID();
+            Instant now = InstantSource.system().instant();
+            return new Mail(
+                    id,
+                    "email",
+                    id,
+                    LibraryPeer.TO,
+                    Locale.ENGLISH,
+                    payload,
+                    now,
+                    null,
+                    false,
+                    now,
+                    null,
+                    List.of(),
+                    id,
+                    null,
+                    null);
+        }
     }
 }
