@@ -65,6 +65,8 @@
               <artifactItems>
                 <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>3.0.1</version></artifactItem>
                 <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>3.0.1</version></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>3.2.1</version></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>3.2.1</version></artifactItem>
                 <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>3.3</version></artifactItem>
                 <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>3.3</version></artifactItem>
                 <artifactItem><groupId>org.apache.tomcat</groupId><artifactId>tomcat-jdbc</artifactId><version>10.1.48</version></artifactItem>

@@ -61,7 +61,7 @@ public abstract class ReadOnlyPoolsContract {
             pools.add(named(kind.name(), url -> PoolsContract.open(kind, url)));
         }
         pools.add(named("Tomcat 10.1.48", url -> TestPool.tomcat(url, "10.1.48")));
-        for (String version : List.of("3.0.1", "3.3")) {
+        for (String version : List.of("3.0.1", "3.2.1", "3.3")) {
             pools.add(named("Agroal " + version, url -> TestPool.agroal(url, version, false)));
             pools.add(named("Agroal " + version + " with a sorter", url -> TestPool.agroal(url, version, true)));
         }
