@@ -26,7 +26,9 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -275,7 +277,9 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
                     .start(() -> statuses.add(
                             shared.handle(console.request("GET", page, "").signedInAs("ann"))
                                     .status())));
-            Eventually.until(() -> visitors.getLast().getState().name().endsWith("WAITING"));
+            // A visitor's state says too little, because it also waits while the console's probe tests the database.
+            Eventually.until(() -> transactions.get() + waitingForATurn(visitors) == visitors.size()
+                    || waitingForATurn(probes()) > 0);
         };
 
         try {
@@ -290,5 +294,18 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
             }
         }
         assertThat(statuses).hasSize(10).containsOnly(200);
+    }
+
+    private static long waitingForATurn(List<Thread> threads) {
+        return threads.stream()
+                .map(LockSupport::getBlocker)
+                .filter(blocker -> blocker != null && blocker.getClass().getEnclosingClass() == Semaphore.class)
+                .count();
+    }
+
+    private static List<Thread> probes() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("outbox-console-probe"))
+                .toList();
     }
 }
