@@ -35,11 +35,10 @@
     <!-- Other pools, a JDBC tracer, Liquibase, and the spies of applications. -->
     <dependency><groupId>com.alibaba</groupId><artifactId>druid</artifactId><version>1.2.28</version></dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId><version>2.13.0</version>
+      <groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId><version>2.14.0</version>
       <exclusions><exclusion><groupId>jakarta.transaction</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- With 11.0.30, the test of reclaimed connections in PoolsContract sometimes finds no spare. The cause is not known. -->
-    <dependency><groupId>org.apache.tomcat</groupId><artifactId>tomcat-dbcp</artifactId><version>10.1.48</version></dependency>
+    <dependency><groupId>org.apache.tomcat</groupId><artifactId>tomcat-dbcp</artifactId><version>11.0.30</version></dependency>
     <dependency><groupId>org.apache.tomcat</groupId><artifactId>tomcat-jdbc</artifactId><version>11.0.30</version></dependency>
     <dependency>
       <groupId>net.ttddyy.observation</groupId><artifactId>datasource-micrometer</artifactId><version>1.1.2</version>

@@ -115,6 +115,7 @@ public abstract class PoolsContract {
 
                 awaitSpare(pool, kind);
                 pool.reclaimAfterSeconds().accept(300); // or a slow machine would lose the requests' connections
+                awaitEndOfSweep();
                 awaitSpare(pool, kind);
                 assertSendsFromAFullPool(context, kind);
             }
@@ -179,6 +180,13 @@ public abstract class PoolsContract {
     /** The outbox must be stopped, so that a connection in use can only be the spare. */
     private static void awaitSpare(TestPool pool, Kind kind) {
         Eventually.until(() -> pool.inUse().getAsInt() == kind.reserved);
+    }
+
+    /** DBCP opens a replacement for each connection before it takes the next, so it may count a spare that it is about to take. */
+    private static void awaitEndOfSweep() {
+        Eventually.until(() -> Thread.getAllStackTraces().values().stream()
+                .flatMap(Stream::of)
+                .noneMatch(frame -> frame.getMethodName().matches("removeAbandoned|checkAbandoned")));
     }
 
     private static TransactionTemplate readOnly(ConfigurableApplicationContext context) {
