@@ -9,7 +9,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <quarkus.version>4.0.2</quarkus.version>
+    <quarkus.version>3.40.2.1</quarkus.version>
   </properties>
 
   <dependencyManagement>
