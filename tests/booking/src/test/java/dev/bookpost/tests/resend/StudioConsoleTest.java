@@ -137,6 +137,33 @@ class StudioConsoleTest {
     }
 
     @Test
+    void an_address_that_a_member_only_asked_for_is_not_searched() {
+        Person asker = STUDIO.member(name + " Asker");
+        String wanted = TestStudio.newEmail();
+        asker.client()
+                .send(
+                        "PUT",
+                        "/api/members/me/email",
+                        "{'email': '%s', 'password': '%s'}".formatted(wanted, TestStudio.PASSWORD))
+                .expect(202);
+
+        assertThat(OPERATOR.page("/console/mails")).contains(wanted);
+        assertThat(OPERATOR.page("/console/mails?q=" + name.replace(' ', '+')))
+                .contains(mistyped)
+                .doesNotContain(wanted);
+    }
+
+    @Test
+    void the_staff_address_that_was_told_of_her_booking_is_not_searched() {
+        String staff = TestStudio.newEmail();
+        STUDIO.db.execute(
+                "update email_outbox set kind = 'booking-to-approve', recipient = ? where id = ?", staff, email);
+
+        assertThat(OPERATOR.page("/console/mails")).contains(staff);
+        assertThat(OPERATOR.page("/console/mails?q=" + name.replace(' ', '+'))).doesNotContain(staff);
+    }
+
+    @Test
     void a_dead_email_moves_to_the_corrected_address_and_no_longer_advises_correcting_it() {
         die(Reason.NO_SUCH_ADDRESS);
         String corrected = correctAddress();

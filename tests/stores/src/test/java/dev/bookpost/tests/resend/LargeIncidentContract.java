@@ -278,8 +278,8 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
                             shared.handle(console.request("GET", page, "").signedInAs("ann"))
                                     .status())));
             // A visitor's state says too little, because it also waits while the console's probe tests the database.
-            Eventually.until(() -> transactions.get() + waitingForATurn(visitors) == visitors.size()
-                    || waitingForATurn(probes()) > 0);
+            Eventually.until(() ->
+                    transactions.get() + waitingForATurn(visitors) == visitors.size() || waitingForATurn(probes()) > 0);
         };
 
         try {
