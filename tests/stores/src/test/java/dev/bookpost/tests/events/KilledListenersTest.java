@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxEvent;
+import dev.bookpost.outbox.OutboxStoreException;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
@@ -74,7 +75,16 @@ class KilledListenersTest {
                     await(both, () -> Jdbc.count(database.pool, "shop_failure") >= reached);
                     both.get(random.nextInt(2)).killAndRestart();
                 }
-                await(both, () -> failuresOf(outbox).size() == EMAILS && database.events() == 0);
+                try {
+                    await(both, () -> failuresOf(outbox).size() == EMAILS && database.events() == 0);
+                } finally {
+                    System.out.printf(
+                            "Failures: %d. Events: %d. Unfinished: %s%n%s",
+                            failuresOf(outbox).size(),
+                            database.events(),
+                            emailsIn(outbox, Set.of(MailState.PENDING, MailState.SENDING)),
+                            one.log());
+                }
             }
 
             List<String> failures = failuresOf(outbox);
@@ -144,6 +154,8 @@ class KilledListenersTest {
                             .from("hello@shop.example")
                             .lease(Duration.ofSeconds(10))
                             .retryDelay(Duration.ofSeconds(1))
+                            // A kill can use up an attempt, and the last one may be withheld for an hour.
+                            .maxAttempts(KILLS + 2)
                             .pollInterval(Duration.ofMillis(100))
                             .listener(event -> write(pool, event))
                             .open()) {
@@ -162,9 +174,14 @@ class KilledListenersTest {
         /** A provider also repeats its report until one is stored. */
         private static void bounceWhatWasSent(JdbcMailOutbox outbox) {
             while (true) {
-                emailsIn(outbox, Set.of(MailState.SENT)).stream()
-                        .filter(email -> !email.bounced())
-                        .forEach(email -> outbox.recordBounce(email.id(), BounceType.SOFT, "552 5.2.2 Mailbox full"));
+                try {
+                    emailsIn(outbox, Set.of(MailState.SENT)).stream()
+                            .filter(email -> !email.bounced())
+                            .forEach(email ->
+                                    outbox.recordBounce(email.id(), BounceType.SOFT, "552 5.2.2 Mailbox full"));
+                } catch (OutboxStoreException e) {
+                    System.out.println("A report was not stored: " + e);
+                }
                 pause(300);
             }
         }
