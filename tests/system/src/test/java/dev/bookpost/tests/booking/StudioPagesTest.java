@@ -204,7 +204,7 @@ class StudioPagesTest {
                     .findFirst()
                     .orElseThrow();
             visit("mail-" + kind, service.anonymous(), "/inbox/" + email.number());
-            assertThat(page.text()).contains(new Texts(locale).get(kind + ".title"));
+            assertThat(page.text()).contains(new Texts(locale).get(kind.replace("series-", "weekly-") + ".title"));
         }
     }
 
