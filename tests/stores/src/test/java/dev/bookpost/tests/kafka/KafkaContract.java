@@ -75,6 +75,7 @@ public abstract class KafkaContract extends StoreFixture {
             for (KafkaTransport.Mode mode : KafkaTransport.Mode.values()) {
                 outbox = processes.add(MailOutbox.builder(database.pool)
                         .sendsFor(mode.name())
+                        .from("hello@shop.example")
                         .gateway(gateway)
                         .kafka(new KafkaTransport("emails", client, mode))
                         .open());
