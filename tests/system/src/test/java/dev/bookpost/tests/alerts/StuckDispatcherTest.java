@@ -45,6 +45,8 @@ class StuckDispatcherTest {
             });
             try (sendsOnly) {
                 assertThat(service.invite("ann@mail.example")).isEqualTo(201);
+                // The worker has another mail server, so it leaves that invitation alone. Any process takes this email.
+                database.execute("select outbox_enqueue('bob@mail.example', 'Welcome', 'Hello')");
                 Eventually.within(
                         Duration.ofMinutes(2), () -> webhook.requests.toString().contains("no progress"));
                 assertThat(webhook.requests.toString()).contains("disk is full");
