@@ -148,7 +148,7 @@ public final class JdbcMailOutbox implements MailOutbox {
     @Override
     public UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException {
         UUID id = firstEnqueue.run(() -> writer.enqueue(connection, email));
-        runtime.onEnqueue(id);
+        runtime.onEnqueue(id, email.isScheduled());
         return id;
     }
 

@@ -350,6 +350,10 @@ public final class OutgoingEmail {
         return all;
     }
 
+    boolean isScheduled() {
+        return dueAt != null && dueAt.isAfter(Instant.now());
+    }
+
     private Submission submission(Mailbox mailbox, MessageContent content, @Nullable UUID contentKey) {
         // A given key cannot contain a line break, so the key of a sibling never equals one.
         String key = dedupKey == null || mailbox.equals(recipient)

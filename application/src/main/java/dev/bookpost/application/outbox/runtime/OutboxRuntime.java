@@ -340,8 +340,8 @@ public final class OutboxRuntime implements AutoCloseable {
     }
 
     /** Notes an email that may be committed without a {@link #wakeUp}, so that a slow database does not end its drain. */
-    public void onEnqueue(UUID id) {
-        work.onEnqueue(id);
+    public void onEnqueue(UUID id, boolean isScheduled) {
+        work.onEnqueue(id, isScheduled);
     }
 
     /** Records a restore, if there has been one and this process can. Otherwise that is done before anything is sent. */

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Suppose that a job queues 200 emails that take a second each. It waits while any of them is due and the mail server keeps accepting
  * emails. It does not wait for the 100,000 that another process has queued after them. Emails are sent in about the order in which they
- * were queued, so the latest ones stand for all.
+ * were queued, so the latest ones stand for all. Scheduled emails are remembered separately, because tomorrow's reminders stand for none.
  */
 @NullMarked
 final class OwnEmails {
@@ -36,14 +36,16 @@ final class OwnEmails {
     private record Acceptance(long nanoTime, Instant dueAt) {}
 
     private final OutboxStore store;
-    private final Deque<UUID> newestFirst = new ArrayDeque<>();
+    private final Deque<UUID> immediate = new ArrayDeque<>();
+    private final Deque<UUID> scheduled = new ArrayDeque<>();
     private volatile @Nullable Acceptance latest;
 
     OwnEmails(OutboxStore store) {
         this.store = store;
     }
 
-    synchronized void onEnqueue(UUID id) {
+    synchronized void onEnqueue(UUID id, boolean isScheduled) {
+        Deque<UUID> newestFirst = isScheduled ? scheduled : immediate;
         newestFirst.addFirst(id);
         if (newestFirst.size() > REMEMBERED) {
             newestFirst.removeLast();
@@ -111,10 +113,11 @@ final class OwnEmails {
     }
 
     private synchronized @Nullable UUID newest() {
-        return newestFirst.peekFirst();
+        return (immediate.isEmpty() ? scheduled : immediate).peekFirst();
     }
 
     private synchronized void forget(UUID id) {
-        newestFirst.remove(id);
+        immediate.remove(id);
+        scheduled.remove(id);
     }
 }

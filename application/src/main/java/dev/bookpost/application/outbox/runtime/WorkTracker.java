@@ -96,9 +96,9 @@ public final class WorkTracker {
         return unannounced.get() != null || any(Worker::hasWork);
     }
 
-    void onEnqueue(UUID id) {
+    void onEnqueue(UUID id, boolean isScheduled) {
         unannounced.set(id);
-        ownEmails.onEnqueue(id);
+        ownEmails.onEnqueue(id, isScheduled);
     }
 
     OwnEmails ownEmails() {

@@ -2,8 +2,13 @@ package dev.bookpost.tests.spring.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.spring.SpringHost;
+import dev.bookpost.tests.store.StoreFixture;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,6 +43,28 @@ class JobExitTest extends SpringHost {
             sender.send(message(recipients(80)));
         } else {
             Stream.of(recipients(80)).forEach(recipient -> sender.send(message(recipient)));
+        }
+
+        context.close();
+
+        assertThat(provider.accepted).hasSize(80);
+    }
+
+    @Test
+    void it_waits_for_them_also_if_it_has_then_scheduled_many_more() throws SQLException {
+        start(SLOWLY);
+        MailOutbox outbox = context.getBean(MailOutbox.class);
+        Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+        try (Connection connection = pool.getConnection()) {
+            connection.setAutoCommit(false);
+            for (String recipient : recipients(80)) {
+                outbox.enqueue(connection, StoreFixture.welcome(recipient).from(ANN));
+            }
+            for (String recipient : recipients(1_000)) {
+                outbox.enqueue(
+                        connection, StoreFixture.welcome(recipient).from(ANN).dueAt(tomorrow));
+            }
+            connection.commit();
         }
 
         context.close();
