@@ -150,7 +150,7 @@ final class OutboxCommands {
         }
         Requeued found = call(mails -> mails.requeue(SHELL, filter, true, Integer.MAX_VALUE));
         if (found.skipped() > 0) {
-            System.out.printf("%,d skipped: expired, over max-per-recipient, restored from a backup, superseded or to a suppressed address.%n", found.skipped());
+            System.out.printf("%,d skipped: expired, over max-per-recipient, restored from a backup, rolled back, superseded or to a suppressed address.%n", found.skipped());
         }
         boolean meant = chosen.confirmation.isGiven("Requeue", found.requeued());
         int done = meant ? call(mails -> mails.requeue(SHELL, filter, false, Integer.MAX_VALUE)).requeued() : found.requeued();

@@ -220,6 +220,13 @@ public final class MysqlOutboxStore implements OutboxStore {
 
     static FloodQueries floods(Table<?> emails) {
         return new FloodQueries(
-                emails, EMAIL.ID, EMAIL.SEQ, EMAIL.RECIPIENT, EMAIL.GROUP_KEY, EMAIL.STATE, EMAIL.REASON, EMAIL.DUE_AT);
+                emails,
+                EMAIL.ID,
+                EMAIL.SEQ,
+                EMAIL.RECIPIENT,
+                EMAIL.GROUP_KEY,
+                EMAIL.STATE,
+                MysqlProvisional.REASONS,
+                EMAIL.DUE_AT);
     }
 }

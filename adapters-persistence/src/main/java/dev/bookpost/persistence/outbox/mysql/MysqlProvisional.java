@@ -55,6 +55,15 @@ record MysqlProvisional(DSLContext db) implements ProvisionalRepository {
     }
 
     @Override
+    public void leaveGroups(List<UUID> ids) {
+        Sql.batches(ids)
+                .forEach(batch -> db.update(Sql.byKey(db, EMAIL))
+                        .setNull(EMAIL.GROUP_KEY)
+                        .where(EMAIL.ID.in(batch))
+                        .execute());
+    }
+
+    @Override
     public void markRolledBack(List<UUID> ids) {
         Sql.batches(ids)
                 .forEach(batch -> EmailWrites.enter(db, MailState.DEAD, StoredReasons.OF_ROLLBACK)

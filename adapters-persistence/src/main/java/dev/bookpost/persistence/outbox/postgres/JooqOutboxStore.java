@@ -74,7 +74,14 @@ public final class JooqOutboxStore implements OutboxStore {
             DSL.currentInstant());
 
     static final FloodQueries FLOODS = new FloodQueries(
-            EMAIL, EMAIL.ID, EMAIL.SEQ, EMAIL.RECIPIENT, EMAIL.GROUP_KEY, EMAIL.STATE, EMAIL.REASON, EMAIL.DUE_AT);
+            EMAIL,
+            EMAIL.ID,
+            EMAIL.SEQ,
+            EMAIL.RECIPIENT,
+            EMAIL.GROUP_KEY,
+            EMAIL.STATE,
+            JooqProvisional.reasonsIn(EMAIL),
+            EMAIL.DUE_AT);
 
     private final JdbcTransactions transactions;
     private final JdbcTransactions dispatcherTransactions;

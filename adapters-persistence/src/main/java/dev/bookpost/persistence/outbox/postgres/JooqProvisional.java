@@ -66,6 +66,14 @@ record JooqProvisional(DSLContext db) implements ProvisionalRepository {
     }
 
     @Override
+    public void leaveGroups(List<UUID> ids) {
+        db.update(EMAIL_OUTBOX)
+                .setNull(EMAIL_OUTBOX.GROUP_KEY)
+                .where(JooqOutboxRepository.isOneOf(ids), EMAIL_OUTBOX.GROUP_KEY.isNotNull())
+                .execute();
+    }
+
+    @Override
     public void markRolledBack(List<UUID> ids) {
         Field<Instant> now = JooqOutboxRepository.currentInstant();
         db.update(EMAIL_OUTBOX)

@@ -36,7 +36,7 @@ public record FloodQueries(
         Field<String> recipient,
         Field<String> group,
         Field<String> state,
-        Field<String> reason,
+        StoredReasons reasons,
         Field<Instant> dueAt) {
     private static final List<String> CANCELLED =
             List.of(MailState.WITHDRAWN.name(), MailState.EXPIRED.name(), MailState.DISCARDED.name());
@@ -69,6 +69,7 @@ public record FloodQueries(
                         seq.gt(newest - Overview.MOST_COUNTED),
                         dueAt.between(from, to),
                         state.notIn(CANCELLED),
+                        DSL.not(reasons.isRolledBack()),
                         DSL.length(recipient).gt(0))
                 .groupBy(recipient)
                 .having(DSL.count().gt(most))
@@ -84,7 +85,7 @@ public record FloodQueries(
      */
     public Set<UUID> followedOnlyByStopped(DSLContext db, List<UUID> ids, Table<?> dead, Condition isSibling) {
         // A discarded email has the same reason.
-        Condition isStopped = state.eq(MailState.DEAD.name()).and(reason.eq(RecipientLimit.REASON.name()));
+        Condition isStopped = state.eq(MailState.DEAD.name()).and(reasons.matches(RecipientLimit.REASON));
         var excess = db.select(id, seq, group)
                 .from(emails)
                 .where(id.in(ids), isStopped, group.isNotNull())

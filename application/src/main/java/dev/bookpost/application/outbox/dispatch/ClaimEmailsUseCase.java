@@ -203,6 +203,7 @@ public final class ClaimEmailsUseCase {
         if (PayloadFields.pendingKeyOf(mail)
                 .filter(key -> !outbox.provisional().takeKey(key, mail.id()))
                 .isPresent()) {
+            outbox.provisional().leaveGroups(List.of(mail.id()));
             MailProgress was = mail.progress();
             return mail.with(new MailProgress(
                     MailState.WITHDRAWN,

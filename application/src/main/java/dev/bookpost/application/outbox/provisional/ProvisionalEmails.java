@@ -148,8 +148,14 @@ public final class ProvisionalEmails {
                 dueNow.add(entry);
             }
         }
-        finish(rolledBack, emails -> emails.markRolledBack(emails.lockQueued(idsOf(rolledBack))), onRollback);
+        finish(rolledBack, emails -> rollBack(emails, idsOf(rolledBack)), onRollback);
         finish(dueNow, emails -> emails.makeDue(emails.lockQueued(idsOf(dueNow)), Duration.ZERO, null), onDue);
+    }
+
+    private static void rollBack(ProvisionalRepository emails, List<UUID> ids) {
+        List<UUID> locked = emails.lockQueued(ids);
+        emails.leaveGroups(locked);
+        emails.markRolledBack(locked);
     }
 
     private static List<UUID> idsOf(List<Waiting> entries) {

@@ -37,11 +37,13 @@ public record ProvisionalMessage(
 
     /** Makes it due, or withdraws it if it is a duplicate. It may no longer exist, and must not take a key then. */
     void release(ProvisionalRepository emails) {
-        if (emails.lockQueued(ids).isEmpty()) {
+        List<UUID> locked = emails.lockQueued(ids);
+        if (locked.isEmpty()) {
             return;
         }
         if (!keys.isEmpty() && !emails.takeKey(keys.getFirst(), ids.getFirst())) {
-            emails.withdraw(emails.lockQueued(ids));
+            emails.leaveGroups(locked);
+            emails.withdraw(locked);
             return;
         }
         for (int i = 1; i < keys.size(); i++) {

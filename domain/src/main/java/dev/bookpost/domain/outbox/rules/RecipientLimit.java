@@ -36,7 +36,7 @@ public record RecipientLimit(
     public static final RecipientLimit NONE = new RecipientLimit(null, null);
     public static final Duration PERIOD = Duration.ofHours(24);
 
-    /** The reason of an email that is over the limit. Every release knows it, and no other dead email has it. */
+    /** The reason of an email that is over the limit. Every release knows it. */
     public static final Reason REASON = Reason.OPERATOR;
 
     public static final Reply NOTE = new Reply(0, "Not sent, because its recipient has reached max-per-recipient.");

@@ -20,6 +20,12 @@ public interface ProvisionalRepository {
     /** Makes those of the queued emails that nobody else has locked due after the delay, or at the given time if that is later. */
     void makeDue(List<UUID> ids, Duration delay, @Nullable Instant notBefore);
 
+    /**
+     * Takes locked emails out of their groups. One that was rolled back or is a duplicate tells its recipient nothing new, so it must not
+     * supersede an earlier email that has failed.
+     */
+    void leaveGroups(List<UUID> ids);
+
     /** Makes locked emails dead, as {@code ROLLED_BACK}. */
     void markRolledBack(List<UUID> ids);
 

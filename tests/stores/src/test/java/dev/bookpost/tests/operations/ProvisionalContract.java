@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.dispatch.TestAlerts;
 import dev.bookpost.application.outbox.provisional.ProvisionalMessage;
+import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.health.BusyRecipient;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.Overview;
 import dev.bookpost.domain.outbox.rules.RecipientLimit;
@@ -177,6 +179,37 @@ public abstract class ProvisionalContract extends StoreFixture {
         new LossConsole(console).run("do=requeue-all&reason=ROLLED_BACK");
         assertThat(outbox.sendDue()).isOne();
         assertThat(status(id).state()).isEqualTo(MailState.SENT);
+    }
+
+    @Test
+    void a_rollback_or_a_duplicate_does_not_supersede_a_dead_email_of_its_group() {
+        OutgoingEmail invoice = welcome(ANN).group("order").dedupKey("invoice");
+        UUID refused = dead(invoice, Reason.REFUSED, "550 No");
+
+        rolledBack(welcome(ANN).group("order"));
+        UUID duplicate = decide(invoice, true).getFirst();
+        UUID duplicateAfterCrash = store(invoice).ids().getFirst();
+        database.passTime(Duration.ofMinutes(5));
+        assertThat(outbox.sendDue()).isZero();
+
+        assertThat(List.of(duplicate, duplicateAfterCrash))
+                .map(id -> status(id).state())
+                .containsOnly(MailState.WITHDRAWN);
+        assertThat(outbox.tryRequeue(refused)).isEqualTo(ActionResult.DONE);
+        assertThat(outbox.sendDue()).isOne();
+    }
+
+    @Test
+    void rollbacks_are_no_flood() {
+        rolledBack(welcome(ANN));
+        rolledBack(welcome(ANN));
+        commit(welcome(BOB));
+        commit(welcome(BOB));
+
+        assertThat(database.store.<List<BusyRecipient>>manage(
+                        repository -> repository.busyRecipients(1, Duration.ofDays(1))))
+                .extracting(BusyRecipient::address)
+                .containsExactly(BOB);
     }
 
     @Test
