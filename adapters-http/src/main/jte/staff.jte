@@ -9,17 +9,19 @@
         <li>
           <div>
             <a class="name" href="${page.link(member)}">${member.name()}</a>
-            <p class="soft small">${page.join(page.text("role." + member.role()), member.emailText())}</p>
+            <p class="soft small">${page.join(view.roleText(member), member.emailText())}</p>
           </div>
-          <form method="post">
+          <form class="stack tight" method="post">
+            @template.seen(form = form, saved = view.savedRole(member))
             <input type="hidden" name="email" value="${member.emailText()}">
-            <button class="small-btn" name="role" value="MEMBER">${page.text("staff.remove")}</button>
+            <div><button class="small-btn" name="role" value="MEMBER">${page.text("staff.remove")}</button></div>
           </form>
         </li>
       @endfor
     </ul>
     <form class="panel stack" method="post">
       <h2>${page.text("staff.add")}</h2>
+      @template.seen(form = form, saved = view.savedStaff())
       @template.input(form = form, id = "email", label = page.text("email"), type = "email", hint = page.text("staff.hint"))
       @template.input(form = form, id = "name", label = page.text("name"))
       <fieldset class="stack">

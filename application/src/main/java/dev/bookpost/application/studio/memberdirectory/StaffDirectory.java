@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /** Lets operators grant and remove staff roles. */
@@ -25,6 +26,12 @@ public record StaffDirectory(Transactions transactions, Clock clock) {
     }
     /** Gives the account with this address a role. Someone new gets an account and an invitation. */
     public Member assign(Member operator, String email, String name, String roleName) {
+        return assign(operator, email, name, roleName, (_, _) -> {});
+    }
+
+    /** Before a role changes, the check is given that member and all staff, whose roles nobody else changes meanwhile. It can refuse. */
+    public Member assign(
+            Member operator, String email, String name, String roleName, BiConsumer<Member, List<Member>> check) {
         Access.toChange(operator);
         Profile profile = new Profile(
                 name.isBlank() ? null : name, null, operator.locale().toLanguageTag(), null, null);
@@ -43,6 +50,9 @@ public record StaffDirectory(Transactions transactions, Clock clock) {
                     .flatMap(account -> tx.members().lock(account.member().id()))
                     .filter(found -> found.email().equals(address.orElseThrow()))
                     .orElseThrow(Refusal::notFound);
+            if (role != before.role()) {
+                check.accept(before, tx.directory().staff());
+            }
             Member member = before.withRole(role);
             tx.members().save(member);
             if (role != before.role()) {

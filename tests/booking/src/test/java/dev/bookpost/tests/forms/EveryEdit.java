@@ -24,6 +24,7 @@ final class EveryEdit {
         }
     }
 
+    private static final String COLLEAGUE = "colleague@mail.example";
     private static final AtomicInteger NUMBERS = new AtomicInteger(10);
 
     private EveryEdit() {}
@@ -71,7 +72,15 @@ final class EveryEdit {
                         "action=edit",
                         "visits=20",
                         "validUntil=2027-12-31",
-                        "Total visits changed to: 20"));
+                        "Total visits changed to: 20"),
+                edit(
+                        "staff",
+                        "role",
+                        EveryEdit::staffRole,
+                        "email=" + COLLEAGUE,
+                        "role=OPERATOR",
+                        "role=FRONT_DESK",
+                        "colleague (Operator)"));
     }
 
     private static List<Edit> settingsEdits() {
@@ -216,5 +225,10 @@ final class EveryEdit {
         String move = "&move=" + id(stage.book());
         return stage.staff("/resources/" + stage.yoga + "?direct=1" + move, "lateDates")
                 .sentTo(stage.choice(NEXT_WEEK) + move);
+    }
+
+    private static PageForm staffRole(Stage stage) {
+        STUDIO.db.execute("delete from member where email = ?", COLLEAGUE);
+        return stage.staff("/studio/staff", "type=\"radio\"");
     }
 }

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Every form of the studio's pages. Add a new one to {@link EveryEdit} if it shows saved values and replaces them, and otherwise here.
- * {@code RepeatedFormsTest} fails until you do.
+ * {@code RepeatedFormsTest} fails until you do. If it does not send what it showed, {@code OutdatedFormsTest} also needs a reason in
+ * {@link UnguardedForms}.
  */
 final class EveryForm {
     /** A form of a template, filled in on a new stage. */

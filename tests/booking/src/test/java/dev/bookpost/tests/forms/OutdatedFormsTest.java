@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
@@ -92,20 +93,45 @@ class OutdatedFormsTest {
     }
 
     @Test
-    void every_form_that_sends_what_it_showed_is_listed_as_an_edit() {
-        List<String> guarded = EveryForm.all().stream()
-                .filter(each ->
-                        each.open().apply(new Stage()).values().stream().anyMatch(value -> value.startsWith("seen=")))
-                .map(EveryForm.Case::toString)
-                .toList();
+    void every_form_is_listed_as_an_edit_or_has_a_reason_not_to_send_what_it_showed() {
+        Map<Boolean, List<String>> byGuard = EveryForm.all().stream()
+                .collect(Collectors.partitioningBy(
+                        each -> each.open().apply(new Stage()).values().stream()
+                                .anyMatch(value -> value.startsWith("seen=")),
+                        Collectors.mapping(EveryForm.Case::toString, Collectors.toList())));
 
-        // These share an edit's template, apart from cancelling, which has a test below.
-        Stream<String> others =
-                Stream.of("cancel: cancel", "cancel: leave a course", "settings: new resource", "brand: test email");
-        assertThat(guarded)
+        // These share an edit's template, apart from cancelling and removing a role, which have tests below.
+        Stream<String> others = Stream.of(
+                "cancel: cancel",
+                "cancel: leave a course",
+                "settings: new resource",
+                "brand: test email",
+                "staff: add",
+                "staff: remove");
+        assertThat(byGuard.get(false))
+                .as("forms without seen.jte, which need a reason in UnguardedForms")
+                .containsExactlyInAnyOrderElementsOf(UnguardedForms.all());
+        assertThat(byGuard.get(true))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(EveryEdit.all().stream().map(EveryEdit.Edit::toString), others)
                                 .toList());
+    }
+
+    @Test
+    void a_role_that_was_changed_is_not_removed_from_a_page_with_the_old_one() {
+        Stage stage = new Stage();
+        STUDIO.useCases.staff().assign(stage.desk.member(), stage.ann.email(), "", "viewer");
+        PageForm remove = stage.staff("/studio/staff", stage.ann.email()).with("role=MEMBER");
+        PageForm removeToo = remove.openAgain().with("role=MEMBER");
+        STUDIO.useCases.staff().assign(stage.desk.member(), stage.ann.email(), "", "operator");
+
+        Answer answer = remove.send().expect(409);
+
+        assertThat(answer.response().body()).containsOnlyOnce(REFUSED).contains("Role changed to: Operator");
+        assertThat(STUDIO.column("select role from member where email = ?", stage.ann.email()))
+                .containsExactly("OPERATOR");
+        remove.in(answer).with("role=MEMBER").send().expect(303);
+        removeToo.send().expect(303);
     }
 
     @Test
