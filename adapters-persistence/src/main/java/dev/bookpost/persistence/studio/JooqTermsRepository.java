@@ -3,15 +3,19 @@ package dev.bookpost.persistence.studio;
 import static dev.bookpost.persistence.generated.Tables.BOOKING;
 import static dev.bookpost.persistence.generated.Tables.BOOKING_TERMS;
 import static dev.bookpost.persistence.generated.Tables.CLOSURE_CHECK;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_HISTORY;
 import static dev.bookpost.persistence.generated.Tables.RESOURCE_ARCHIVE;
 
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.studio.changepolicy.BookingTerms;
 import dev.bookpost.domain.studio.changepolicy.BookingTerms.Mark;
 import dev.bookpost.domain.studio.changepolicy.TermsRepository;
+import dev.bookpost.domain.studio.emails.BookingMails;
 import dev.bookpost.persistence.jdbc.ResultRow;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -62,6 +66,22 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
         set(bookingId, column(mark), true);
     }
 
+    @Override
+    public List<UUID> withUnmarkedDiscard(Instant now) {
+        return db.select(BOOKING.ID)
+                .from(BOOKING)
+                .where(BOOKING.STARTS_AT.gt(now), JooqCallRepository.IS_LIVE)
+                .andExists(DSL.selectOne()
+                        .from(EMAIL_HISTORY)
+                        .where(EMAIL_HISTORY.REFERENCE.eq(BOOKING.ID), EMAIL_HISTORY.KIND.eq(BookingMails.REMINDER))
+                        .and(EMAIL_HISTORY.STATE.eq(MailState.DISCARDED.name())))
+                .andNotExists(DSL.selectOne()
+                        .from(BOOKING_TERMS)
+                        .where(BOOKING_TERMS.BOOKING_ID.eq(BOOKING.ID))
+                        .and(BOOKING_TERMS.REMINDER_DISCARDED))
+                .fetch(BOOKING.ID);
+    }
+
     /** Sets one of a booking's terms, and adds its row if it has none. */
     private <T> void set(UUID bookingId, Field<T> column, T value) {
         db.insertInto(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID, column)
@@ -88,6 +108,7 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
             case ADDRESS_VOUCHED -> BOOKING_TERMS.ADDRESS_VOUCHED;
             case HOLDS_COURSE -> BOOKING_TERMS.HOLDS_COURSE;
             case OFFER_DECLINED -> BOOKING_TERMS.OFFER_DECLINED;
+            case REMINDER_DISCARDED -> BOOKING_TERMS.REMINDER_DISCARDED;
             case RETAKEN -> BOOKING_TERMS.RETAKEN;
             case VISIT_REUSED -> BOOKING_TERMS.VISIT_REUSED;
             case EMAILED_SEPARATELY -> BOOKING_TERMS.EMAILED_SEPARATELY;

@@ -14,6 +14,7 @@ import dev.bookpost.domain.studio.booking.Booking;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.booking.BookingState.Status;
 import dev.bookpost.domain.studio.booking.Resource;
+import dev.bookpost.domain.studio.changepolicy.BookingTerms.Mark;
 import dev.bookpost.domain.studio.emails.BookingMails;
 import dev.bookpost.domain.studio.member.Member;
 import dev.bookpost.domain.studio.member.Token;
@@ -33,6 +34,9 @@ public record Reminders(Clock clock) implements BookingListener {
         Booking booking = event.booking();
         if (!(event instanceof BookingEvent.Created)) {
             locks.tx().outbox().withdraw(BookingMails.REMINDER, booking.id());
+        }
+        if (event instanceof BookingEvent.Moved) {
+            locks.facts().unmark(booking.id(), Mark.REMINDER_DISCARDED);
         }
         if (booking.state().status() == Status.CONFIRMED) {
             Resource resource = locks.resource(booking.resourceId());
@@ -96,15 +100,12 @@ public record Reminders(Clock clock) implements BookingListener {
         }
     }
 
-    /**
-     * Whether a reminder is in flight, was sent since the booking last changed, or was discarded. A move queues a new one, so a
-     * discarded reminder counts only while it is the latest.
-     */
+    /** Whether a reminder is in flight, was sent since the booking last changed, or was discarded. */
     private static boolean needsNoOther(Transaction tx, UUID bookingId) {
-        List<TrackedMail> latestFirst = tx.outbox().about(List.of(bookingId)).reversed();
+        List<TrackedMail> emails = tx.outbox().about(List.of(bookingId));
         Predicate<TrackedMail> isReminder = mail -> mail.kind().equals(BookingMails.REMINDER);
-        return latestFirst.stream().filter(isReminder).limit(1).anyMatch(mail -> mail.state() == MailState.DISCARDED)
-                || latestFirst.stream()
+        return DiscardedReminders.includes(tx, bookingId, emails)
+                || emails.reversed().stream()
                         .takeWhile(isReminder)
                         .anyMatch(mail -> mail.state() == MailState.SENT || mail.finishedAt() == null);
     }

@@ -29,6 +29,8 @@ public record BookingTerms(@Nullable Integer freeCancelHours, Set<Mark> marks) {
         OFFER_DECLINED,
         /** It is a date of a series that has had an email of its own, so summaries no longer cover it. */
         EMAILED_SEPARATELY,
+        /** An operator discarded the reminder of its current time. */
+        REMINDER_DISCARDED,
         /** It took over the visit of a late cancellation of the same seat, so giving it up again is also late. */
         RETAKEN,
         /** It was cancelled late, and its visit has paid for taking the same seat again. */

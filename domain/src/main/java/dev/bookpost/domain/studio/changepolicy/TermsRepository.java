@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Stores {@link BookingTerms}, when resources were archived and when closures were checked. Write only while the
- * resource is locked.
+ * resource is locked. For {@link Mark#REMINDER_DISCARDED}, the booking's lock is enough.
  */
 @NullMarked
 public interface TermsRepository {
@@ -30,6 +30,9 @@ public interface TermsRepository {
     void mark(UUID bookingId, Mark mark);
 
     void unmark(UUID bookingId, Mark mark);
+
+    /** Returns the upcoming bookings that have a discarded reminder in the email history, but not {@link Mark#REMINDER_DISCARDED}. */
+    List<UUID> withUnmarkedDiscard(Instant now);
 
     /** Records the confirmed time that a member gave up by asking to move the booking. */
     void recordReleased(UUID bookingId, Instant start);

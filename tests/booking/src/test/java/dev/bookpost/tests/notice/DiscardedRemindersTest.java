@@ -2,11 +2,14 @@ package dev.bookpost.tests.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.studio.booking.DiscardedReminders;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.ClockFixture;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator has discarded Ann's reminder, and left Bo's. */
 class DiscardedRemindersTest extends ClockFixture {
@@ -47,5 +50,39 @@ class DiscardedRemindersTest extends ClockFixture {
         edit(yoga, "'reminderLead': 'PT0S'");
         edit(yoga, "'name': 'Flow', 'reminderLead': 'PT24H'");
         assertThat(email(ann, "booking-reminder")).contains("Flow", "16 March");
+    }
+
+    @Test
+    void it_stays_discarded_after_its_history_has_expired() {
+        expireHistory();
+        edit(yoga, "'name': 'Flow'");
+        OWNER.send("PATCH", "/api/members/" + ann.member().id(), "{'name': 'Anne'}")
+                .expect(200);
+        edit(yoga, "'reminderLead': 'PT0S'");
+        expireHistory();
+        edit(yoga, "'reminderLead': 'PT24H'");
+
+        assertThat(emails(ann)).doesNotContain("booking-reminder");
+        assertThat(email(bo, "booking-reminder")).contains("Flow");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_move_while_reminders_are_off_also_ends_the_discard(boolean hasExpired) {
+        if (hasExpired) {
+            expireHistory();
+        }
+        edit(yoga, "'reminderLead': 'PT0S'");
+        ann.submit(choice(yoga, TUESDAY + WEEK) + "&move=" + booking);
+        expireHistory();
+        edit(yoga, "'reminderLead': 'PT24H'");
+
+        assertThat(email(ann, "booking-reminder")).contains("16 March");
+    }
+
+    /** The service runs the job every minute. */
+    private static void expireHistory() {
+        new DiscardedReminders(STUDIO.transactions, CLOCK).markAll();
+        STUDIO.db.execute("delete from email_history");
     }
 }
