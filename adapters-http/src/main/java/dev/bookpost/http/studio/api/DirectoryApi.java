@@ -81,10 +81,7 @@ record DirectoryApi(UseCases useCases, Limits limits) {
             throw Refusal.because(Code.UNSUPPORTED_MEDIA_TYPE, "fault.csv.type");
         }
         EncodedFile upload = new EncodedFile(MemberCsv.readLimited(ctx.req().getInputStream()));
-        String charset = upload.detect()
-                .map(Encoding::label)
-                .or(() -> declaredCharset(ctx))
-                .orElseThrow(() -> unclear(upload));
+        String charset = charsetOf(upload, declaredCharset(ctx));
         CsvTable table = new CsvTable(upload.text(Encoding.charsetNamed(charset)));
         Importer importer = useCases.importer();
         Function<ImportFile, ImportPlan> previewOrSave = file -> dryRun
@@ -93,7 +90,22 @@ record DirectoryApi(UseCases useCases, Limits limits) {
         ctx.json(new UnattendedImport(previewOrSave, dateOrder, charset, new Texts(request.locale())).run(table));
     }
 
-    /** Many clients send the same charset with every file, so it only counts if the bytes leave a doubt. */
+    /**
+     * Refuses a file that reads differently in the detected and the declared encoding, because either can be wrong. A short Korean file can be
+     * valid UTF-8 by accident, and some clients declare the same charset for every file.
+     */
+    private static String charsetOf(EncodedFile upload, Optional<String> declared) {
+        Optional<Encoding> detected = upload.detect();
+        if (detected.isEmpty()) {
+            return declared.orElseThrow(() -> unclear(upload));
+        }
+        Encoding encoding = detected.get();
+        if (declared.isPresent() && !upload.readsTheSame(encoding.charset(), Encoding.charsetNamed(declared.get()))) {
+            throw new Refusal(Map.of("charset", "fault.csv.conflict|" + declared.get() + "|" + encoding.label()));
+        }
+        return encoding.label();
+    }
+
     private static Optional<String> declaredCharset(Context ctx) {
         Matcher charset = CHARSET.matcher(requireNonNullElse(ctx.header("Content-Type"), ""));
         return charset.find() ? Optional.of(charset.group(1)) : Optional.empty();

@@ -64,6 +64,11 @@ public final class EncodedFile {
         });
     }
 
+    /** Whether another encoding gives the same text, as most do for ASCII. Throws the refusal of {@link #text} for the first. */
+    public boolean readsTheSame(Charset charset, Charset other) {
+        return Optional.of(text(charset)).equals(decode(ByteBuffer.wrap(bytes), other));
+    }
+
     /** Returns the encodings that the user can choose, each with some words of the file as it reads them. */
     public Map<Encoding, String> examples() {
         return EncodingExamples.of(bytes);

@@ -90,12 +90,34 @@ class ImportEncodingTest extends StudioFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, ISO-8859-1", "UTF-8, windows-1250", "UTF-8, us-ascii", "UTF-16, ISO-8859-1", "UTF-16, UTF-8"})
-    void unicode_is_read_whatever_charset_the_client_always_sends(String savedAs, String declared) {
-        Client.Answer answer = upload("김민수 Zoë", savedAs, "text/csv; charset=" + declared);
+    @CsvSource({
+        "황철호, windows-949, windows-949",
+        "김민수 Zoë, UTF-8, ISO-8859-1",
+        "김민수 Zoë, UTF-8, windows-1250",
+        "김민수 Zoë, UTF-8, us-ascii",
+        "김민수 Zoë, UTF-16, ISO-8859-1",
+        "김민수 Zoë, UTF-16, UTF-8",
+        "김민수 이서연 박지훈 최수아, windows-949, windows-1252"
+    })
+    void a_charset_that_contradicts_the_detected_encoding_is_refused(String name, String savedAs, String declared) {
+        Client.Answer answer = upload(name, savedAs, "text/csv; charset=" + declared);
 
-        assertThat(answer.expect(200).text("charset")).startsWith(savedAs);
-        assertThat(stored()).containsExactly("김민수 Zoë");
+        assertThat(answer.expect(400).json().toString()).contains("Content-Type says " + declared);
+        assertThat(stored()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Ann, UTF-8, ISO-8859-1",
+        "김민수 Zoë, UTF-8, utf-8",
+        "김민수 Zoë, UTF-16, UTF-16",
+        "김민수 Zoë, x-UTF-16LE-BOM, UTF-16",
+        "김민수 이서연 박지훈 최수아, windows-949, EUC-KR"
+    })
+    void a_charset_that_reads_the_same_text_is_accepted(String name, String savedAs, String declared) {
+        upload(name, savedAs, "text/csv; charset=" + declared).expect(200);
+
+        assertThat(stored()).containsExactly(name);
     }
 
     @ParameterizedTest
