@@ -9,7 +9,8 @@
 !{var booking = booked.booking();}
 !{var own = booked.isOwn();}
 !{var status = !own ? "CONFIRMED" : booking.details().offered() ? "OFFERED" : booking.state().status().name();}
-!{var leaving = OwnCourseView.of(booked).filter(OwnCourseView::isLeaving);}
+!{var course = OwnCourseView.of(booked);}
+!{var leaving = course.filter(OwnCourseView::isLeaving);}
 !{var title = own ? page.text(leaving.isPresent() ? "course.leave.title" : "cancel." + status) : page.text(leaving.isPresent() ? "course.leave.member" : "cancel.member", page.name(booked.member()));}
 !{var policy = booked.policy();}
 !{var cancelUntil = policy.freeUntil();}
@@ -29,7 +30,7 @@
     @endif
     @if(!own)@template.unreachable(page = page, filter = Reach.of(booking), outcome = forMember ? "unreachable.cancel" : "unreachable.listed")@endif
     <form class="stack mid" method="post">
-      @template.seen(form = booked.form(), saved = BookedTime.of(booked).saved())
+      @template.seen(form = booked.form(), saved = BookedTime.of(booked).savedWith(course.map(OwnCourseView::course)))
       <input type="hidden" name="lateDates" value="${consent.lateDates(late)}">
       @if(!own)
         @template.field(id = "reason", label = page.text("group.cancel.reason"), value = booked.form().typed("reason"), autocomplete = "off", fault = booked.form().fault("reason"))

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -143,6 +144,16 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
      */
     public List<BookingView> cancelFrom(
             Member actor, UUID bookingId, @Nullable String typedReason, ChangeConsent consent) {
+        return cancelFrom(actor, bookingId, typedReason, consent, (_, _) -> {});
+    }
+
+    /** Before any date is cancelled, the check is given the locked booking, and her course if it is in one. It can refuse. */
+    public List<BookingView> cancelFrom(
+            Member actor,
+            UUID bookingId,
+            @Nullable String typedReason,
+            ChangeConsent consent,
+            BiConsumer<Booking, Optional<OwnCourse>> check) {
         if (consent.excused()) {
             Access.toRunDesk(actor);
         }
@@ -157,8 +168,15 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
             Access.refuseIfRevoked(tx, actor);
             Resource resource = locks.resource(found.resourceId());
             Cancellation cancellation = Cancellation.by(locks.facts(), actor, found, consent, reason, clock.instant());
+            Booking first = locks.lock(found);
+            Optional<OwnCourse> course = resource.isCourse()
+                    ? Optional.of(OwnCourse.read(tx, resource, first.memberId(), clock.instant()))
+                    : Optional.empty();
             List<Booking> dates =
-                    resource.isCourse() ? leaveCourse(locks, locks.lock(found)) : datesFrom(locks, locks.lock(found));
+                    course.map(own -> leaveCourse(locks, own, first)).orElseGet(() -> datesFrom(locks, first));
+            if (!dates.isEmpty()) {
+                check.accept(first, course);
+            }
             cancellation.checkCost(dates, resource);
             // Only a date's own email removes its own calendar invitation.
             Set<UUID> separate = locks.facts().emailedSeparately(dates);
@@ -179,9 +197,8 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
     }
 
     /** Returns the locked dates to cancel. Their waitlists would book her again, so she leaves them, and all others if she keeps no date. */
-    private List<Booking> leaveCourse(BookingLocks locks, Booking first) {
+    private List<Booking> leaveCourse(BookingLocks locks, OwnCourse course, Booking first) {
         Instant now = clock.instant();
-        OwnCourse course = OwnCourse.read(locks.tx(), locks.resource(first.resourceId()), first.memberId(), now);
         List<Booking> dates = course.from(first, now);
         Instant from = !dates.isEmpty() && dates.size() == course.bookings().size()
                 ? now

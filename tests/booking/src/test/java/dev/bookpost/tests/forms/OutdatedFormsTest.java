@@ -6,6 +6,7 @@ import static dev.bookpost.tests.forms.Stage.STUDIO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Client.Answer;
+import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.memberdirectory.ImportBrowser;
 import java.awt.image.BufferedImage;
@@ -22,6 +23,7 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No form overwrites a change that its sender has not seen. */
@@ -132,6 +134,82 @@ class OutdatedFormsTest {
                 .containsExactly("OPERATOR");
         remove.in(answer).with("role=MEMBER").send().expect(303);
         removeToo.send().expect(303);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2, 15 Mar", "1, 0, Today"})
+    void a_course_is_not_left_from_a_page_that_lacks_one_of_her_dates(int firstWeek, int addedWeek, String told) {
+        Stage stage = new Stage().course();
+        PageForm leave = leave(stage, firstWeek);
+        bookWeek(stage, addedWeek);
+
+        Answer answer = leave.send().expect(409);
+
+        assertThat(answer.response().body()).contains(REFUSED).containsPattern("changed to: [^<]*" + told);
+        assertThat(STUDIO.column("select status from booking")).containsOnly("CONFIRMED");
+        leave.in(answer).send().expect(303);
+    }
+
+    @Test
+    void another_date_does_not_keep_her_from_cancelling_only_one() {
+        Stage stage = new Stage().course();
+        PageForm cancel = stage.member(stage.book() + "/cancel", "lateDates");
+        bookWeek(stage, 1);
+
+        cancel.send().expect(303);
+    }
+
+    @Test
+    void two_who_cancel_the_same_dates_both_succeed() {
+        PageForm leave = leave(new Stage().course(), 0);
+
+        List.of(leave, leave.openAgain()).forEach(form -> form.send().expect(303));
+    }
+
+    @Test
+    void a_new_date_is_not_cancelled_from_the_page_of_one_that_is_already_cancelled() {
+        Stage stage = new Stage().course();
+        PageForm leave = leave(stage, 0);
+        leave.openAgain().send().expect(303);
+        bookWeek(stage, 2);
+
+        assertThat(leave.send().expect(412).response().body()).contains("has changed since");
+
+        assertThat(STUDIO.column("select status from booking")).containsOnlyOnce("CONFIRMED");
+    }
+
+    @Test
+    void later_dates_are_not_cancelled_if_the_first_moves_while_the_form_waits_for_its_lock() {
+        PageForm leave = leave(new Stage().course(), 0);
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var answer = STUDIO.db.transactionResult(mover -> {
+                mover.dsl().execute("""
+                        update booking set revision = revision + 1, starts_at = starts_at + interval '7 days',
+                            ends_at = ends_at + interval '7 days', free_again_at = free_again_at + interval '7 days'
+                        where starts_at < '2027-03-02'""");
+                var sent = CompletableFuture.supplyAsync(leave::send, threads);
+                Eventually.until(() -> !STUDIO.column(
+                                "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
+                        .isEmpty());
+                return sent;
+            });
+
+            assertThat(answer.join().expect(409).response().body()).contains(REFUSED, "8 March");
+        }
+        assertThat(STUDIO.column("select status from booking")).containsOnly("CONFIRMED");
+    }
+
+    /** Books this week of the course and the last one, and opens the form that cancels both. */
+    private static PageForm leave(Stage stage, int week) {
+        String first = bookWeek(stage, week);
+        bookWeek(stage, 3);
+        return stage.member("/bookings/" + first + "/cancel?following=1", "lateDates");
+    }
+
+    private static String bookWeek(Stage stage, int week) {
+        int hour = 18 + week * 7 * 24;
+        return stage.ann.book(stage.yoga, hour, hour + 1).expect(201).text("id");
     }
 
     @Test

@@ -347,14 +347,15 @@ public record BookingPages(Pages pages) {
         String reason = ctx.formParam("reason");
         String next = pageAfter(ctx, "");
         Visit visit = pages.useCases().bookings().visit(actor, id);
-        Integer revision = new BookedTime(form, visit.booking(), visit.resource()).requireSeen();
         if (ctx.formParam("following") != null) {
-            int dates = pages.useCases().series().cancelFrom(actor, id, reason, consent).size();
+            int dates = pages.useCases().series().cancelFrom(actor, id, reason, consent,
+                    (locked, course) -> new BookedTime(form, locked, visit.resource()).requireSeenWith(course)).size();
             if (dates > 1) {
                 UUID memberId = visit.member().id();
                 return (memberId.equals(actor.id()) ? "/bookings" : "/studio/members/" + memberId) + "?done=datesCancelled&count=" + dates;
             }
         } else {
+            Integer revision = new BookedTime(form, visit.booking(), visit.resource()).requireSeen();
             pages.useCases().bookings().cancel(actor, id, reason, revision, consent);
         }
         return next;
