@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The dates of a class that staff have made a course, so that members book it as a whole.
@@ -30,19 +31,20 @@ public record Course(Resource resource, List<Slot> sessions) {
 
     /** Returns nothing unless the resource is a course that is not archived. */
     public static Optional<Course> of(Resource resource) {
-        if (!resource.isCourse() || resource.archived()) {
-            return Optional.empty();
-        }
-        DayRange days = resource.ownRules().days();
+        return resource.isCourse() && !resource.archived()
+                ? Optional.of(new Course(resource, sessionsOf(resource)))
+                : Optional.empty();
+    }
+
+    private static List<Slot> sessionsOf(Resource course) {
+        DayRange days = course.ownRules().days();
         LocalDate first = requireNonNull(days.first());
-        TimeRules rules = resource.rules();
-        return Optional.of(new Course(
-                resource,
-                first.datesUntil(first.plusWeeks(SeriesLimit.MAX_WEEKS))
-                        .takeWhile(days::includes)
-                        .flatMap(day -> rules.scheduledOn(day).stream())
-                        .sorted(Comparator.comparing(Slot::start))
-                        .toList()));
+        TimeRules rules = course.rules();
+        return first.datesUntil(first.plusWeeks(SeriesLimit.MAX_WEEKS))
+                .takeWhile(days::includes)
+                .flatMap(day -> rules.scheduledOn(day).stream())
+                .sorted(Comparator.comparing(Slot::start))
+                .toList();
     }
 
     /** Returns the course that has a session at this start, if there is one. */
@@ -50,8 +52,13 @@ public record Course(Resource resource, List<Slot> sessions) {
         return of(resource).filter(course -> indexOf(course.sessions, start) >= 0);
     }
 
-    /** Returns why a resource cannot be the course that staff want it to be, as a catalogue key with its arguments. */
-    public static Optional<String> objectionTo(Resource resource) {
+    /**
+     * Returns why a resource cannot be the course that staff want it to be, as a catalogue key with its arguments.
+     *
+     * @param saved the resource before this edit, or null if it is new. A course exceeds the limit when one of the studio's closures is
+     *     removed, and can then keep that length.
+     */
+    public static Optional<String> objectionTo(Resource resource, @Nullable Resource saved) {
         DayRange days = resource.ownRules().days();
         LocalDate first = days.first();
         if (!resource.ownRules().course()) {
@@ -64,16 +71,18 @@ public record Course(Resource resource, List<Slot> sessions) {
             return Optional.of("fault.course.class");
         }
         boolean isTooLong = days.includes(first.plusWeeks(SeriesLimit.MAX_WEEKS))
-                || of(resource).filter(Course::hasTooManyDates).isPresent();
+                || lengthOf(resource) > Math.max(MAX_DATES, saved == null ? 0 : lengthOf(saved));
         return isTooLong ? Optional.of("fault.course.long|" + MAX_DATES) : Optional.empty();
     }
 
-    private boolean hasTooManyDates() {
+    /** Returns the most open dates that one weekly time has, or zero if the resource is not a course. */
+    private static long lengthOf(Resource resource) {
+        List<Slot> sessions = resource.isCourse() ? sessionsOf(resource) : List.of();
         return sessions.stream()
                 .collect(Collectors.groupingBy(session -> WeeklyTime.of(session, resource), Collectors.counting()))
                 .values()
                 .stream()
-                .anyMatch(dates -> dates > MAX_DATES);
+                .reduce(0L, Math::max);
     }
 
     private static int indexOf(List<Slot> sessions, Instant start) {

@@ -63,6 +63,19 @@ public record ResourceForm(
     }
 
     Resource toResource(UUID id, Studio studio, Instant now) {
+        return checkCourse(read(id, studio, now), null);
+    }
+
+    Resource toEdited(Resource present, Instant now) {
+        return checkCourse(read(present.id(), present.studio(), now), present);
+    }
+
+    private static Resource checkCourse(Resource resource, Resource present) {
+        Course.objectionTo(resource, present).ifPresent(fault -> new Faults().unless(false, "course", fault).refuse());
+        return resource;
+    }
+
+    private Resource read(UUID id, Studio studio, Instant now) {
         Faults faults = new Faults();
         ZoneId zone = faults.read("timeZone", timeZone, studio.zone(), "fault.zone", ZoneId::of);
         List<Integer> minutes = faults.read("lengths", lengths, List.of(), "fault.lengths", ResourceForm::readLengths);
@@ -96,7 +109,6 @@ public record ResourceForm(
                 .unless(rules.noticeHours() < rules.horizonDays() * 24, "horizonDays",
                         "fault.horizon|" + (rules.noticeHours() / 24 + 1))
                 .refuse();
-        Course.objectionTo(resource).ifPresent(fault -> faults.unless(false, "course", fault).refuse());
         return resource;
     }
 
@@ -146,7 +158,7 @@ public record ResourceForm(
 
     /** Refuses opening hours that fit no booking. Only pages ask for this, because the API has always accepted them. */
     public ResourceForm withUsableHours(Studio studio, Instant now) {
-        TimeRules rules = toResource(null, studio, now).ownRules();
+        TimeRules rules = read(null, studio, now).ownRules();
         Faults faults = new Faults();
         for (String day : rules.hours().daysTooShortFor(Duration.ofMinutes(rules.shortestLength()))) {
             faults.unless(rules.lengths().isEmpty(), "hours." + day, "fault.hours.short|" + rules.shortestLength());

@@ -81,7 +81,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     /** Returns a resource as a form describes it, without saving anything. */
     public Resource preview(Resource present, ResourceForm form) {
-        return form.toResource(present.id(), present.studio(), clock.instant());
+        return form.toEdited(present, clock.instant());
     }
 
     /** Returns what {@link #addOrReplace} would save. It has that id, so a form that is sent twice does not clash with itself. */
@@ -234,7 +234,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         return edit(tx -> {
             BookingLocks locks = lifecycle.lockToChange(tx, id, List.of());
             Resource present = locks.resource(id);
-            Resource edited = change.apply(ResourceForm.of(present)).toResource(id, present.studio(), clock.instant());
+            Resource edited = change.apply(ResourceForm.of(present)).toEdited(present, clock.instant());
             ChangedSessions sessions = new ChangedSessions(tx, present, edited, clock.instant());
             Resource changed = sessions.carry();
             locks.save(changed);
