@@ -48,7 +48,7 @@ public record CourseSeats(BookingLocks locks, Member member, Resource resource, 
         return locks.seats().holdForCourse(request(slot), locks.seats().occupancy(resource.id(), slot), note, state);
     }
 
-    /** Completes the locked date that she has held, and books the available ones with its weekly time and its note. */
+    /** Completes the locked date that she has held, and books the available ones with its weekly time. Her dates without a note get its note. */
     public void complete(Booking held) {
         UUID seriesId = UUID.randomUUID();
         List<Booking> dates = new ArrayList<>();
@@ -63,6 +63,9 @@ public record CourseSeats(BookingLocks locks, Member member, Resource resource, 
                         .orElse(held.slot());
         Course.of(resource)
                 .ifPresent(course -> dates.addAll(take(course.upcomingLike(time, now), held.note(), seriesId)));
+        locks.seats()
+                .fillNotes(
+                        OwnCourse.read(locks.tx(), resource, member.id(), now).bookings(), held.note());
         dates.sort(Comparator.comparing(date -> date.slot().start()));
         locks.seats().announceSeries(dates);
     }

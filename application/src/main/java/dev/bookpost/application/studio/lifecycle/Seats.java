@@ -180,6 +180,19 @@ public final class Seats {
         return lifecycle.annotate(locks, booking.with(booking.state()), booking.details());
     }
 
+    /** Gives a note to those of the bookings that have none, without an email. Returns all of them, in the same order. */
+    public List<Booking> fillNotes(List<Booking> bookings, String note) {
+        return bookings.stream()
+                .map(booking -> note.isEmpty() || !booking.note().isEmpty()
+                        ? booking
+                        : annotate(locks.lock(booking).withNote(note)))
+                .toList();
+    }
+
+    private Booking annotate(Booking locked) {
+        return lifecycle.annotate(locks, locked, locked.details());
+    }
+
     /** Saves a locked resource whose closures have changed without affecting a booking. */
     public void saveClosures(Resource resource) {
         locks.save(resource);

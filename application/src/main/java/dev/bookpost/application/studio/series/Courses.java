@@ -66,11 +66,11 @@ public record Courses(Transactions transactions, Approvals approvals, Clock cloc
     }
 
     /**
-     * Books exactly these dates of a weekly time, or none of them. Those that the member already has are left alone, so repeating the
+     * Books exactly these dates of a weekly time, or none of them. Those that the member already has are not booked again, so repeating the
      * request changes nothing. If her address is unconfirmed, she holds one date, and confirming books those that are available then.
      *
      * @param session any session with that weekly time
-     * @param typedNote if it is blank, the new dates get the note of those that she has
+     * @param typedNote goes on each of her dates that has none. If it is blank, they get the note of those that have one.
      * @return one of her bookings in the course: the first new one, if there is any
      */
     public Booking book(Member member, UUID resourceId, Slot session, Set<LocalDate> days, String typedNote) {
@@ -92,13 +92,14 @@ public record Courses(Transactions transactions, Approvals approvals, Clock cloc
             List<Slot> available = dates.with(Status.AVAILABLE);
             refuseUnless(
                     !days.isEmpty() && available.size() + dates.with(Status.OWN).size() == days.size());
-            if (available.isEmpty()) {
-                return dates.own().getFirst();
-            }
             String note = typed.isEmpty() ? OwnCourse.noteOf(dates.own()) : typed;
+            List<Booking> own = locks.seats().fillNotes(dates.own(), note);
+            if (available.isEmpty()) {
+                return own.getFirst();
+            }
             CourseSeats seats = new CourseSeats(locks, member, resource, now);
             if (!member.role().runsDesk() && approvals.waitsForAddress(locks.member(member.id()))) {
-                return heldAmong(locks, dates.own(), like)
+                return heldAmong(locks, own, like)
                         .map(held -> askForRest(locks, held, note))
                         .orElseGet(() -> hold(seats, available.getFirst(), note));
             }

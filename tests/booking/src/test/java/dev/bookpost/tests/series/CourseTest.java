@@ -461,4 +461,15 @@ class CourseTest extends ClockFixture {
         assertThat(ann.submit(leave, "following=1")).contains("6 dates were cancelled");
         assertThat(booked(ann)).isEmpty();
     }
+
+    @Test
+    void her_note_goes_on_the_dates_that_she_already_has_unless_they_have_their_own() {
+        addToClass(course, date(1), ann);
+        ann.submit(form(2), "note=Late");
+
+        press(ann, 3, ann.page(form(3)));
+
+        assertThat(STUDIO.column("select note from booking order by starts_at"))
+                .containsExactly("Left-handed", "Late", "Left-handed", "Left-handed", "Left-handed", "Left-handed");
+    }
 }

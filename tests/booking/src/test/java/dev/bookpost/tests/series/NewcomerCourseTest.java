@@ -193,4 +193,25 @@ class NewcomerCourseTest {
         assertThat(List.of(browser.open(booking), browser.open(form)))
                 .allSatisfy(page -> assertThat(page).doesNotContain("book separately", "The rest of this course"));
     }
+
+    @Test
+    void her_note_goes_on_a_date_that_the_desk_books_before_she_confirms() {
+        signUp(browser, courseButton());
+        String link = "/confirm?token=" + STUDIO.token(email);
+        String member =
+                STUDIO.column("select id from member where email = ?", email).getFirst();
+        STUDIO.operator.submit(
+                "/studio/bookings?resource=%s&from=%s&to=%s"
+                        .formatted(course, TestStudio.at(FIRST + WEEK), TestStudio.at(FIRST + WEEK + 1)),
+                "action=add",
+                "confirm=1",
+                "minutes=60",
+                "member=" + member,
+                "start=2027-03-16T18:00");
+        assertThat(bookings()).hasSize(2);
+
+        browser.send(link, "password=" + TestStudio.PASSWORD);
+
+        assertThat(bookings()).hasSize(6).allMatch(booking -> booking.endsWith("Left-handed"));
+    }
 }
