@@ -33,9 +33,9 @@ final class ImportedPasses {
 
     ImportedPasses(List<Resource> known, List<Pass> passes) {
         for (Resource resource : known) {
-            Stream<String> withDays =
-                    Texts.LANGUAGES.stream().map(locale -> ResourceNames.withDays(resource, new Texts(locale)));
-            Stream.concat(resource.name().byLanguage().values().stream(), withDays)
+            Stream<String> longNames = Texts.LANGUAGES.stream()
+                    .flatMap(locale -> ResourceNames.longNames(resource, new Texts(locale)).stream());
+            Stream.concat(resource.name().byLanguage().values().stream(), longNames)
                     .forEach(name -> resources
                             .computeIfAbsent(key(name), _ -> new HashSet<>())
                             .add(resource.id()));

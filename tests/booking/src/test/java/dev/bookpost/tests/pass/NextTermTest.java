@@ -12,6 +12,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Yoga ends on 16 March, and next term's class has the same name. */
@@ -111,5 +112,31 @@ class NextTermTest extends ClockFixture {
         STUDIO.db.execute("update member_pass set valid_until = '2027-04-30'");
         assertThat(DESK.page(settings)).doesNotContain("before this class starts");
         book(cleo, next, 66 + 2 * WEEK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, thu, Thu 18:00-19:00", "ko, thu, 목 18:00-19:00", "en, wed, #"})
+    void an_export_tells_apart_two_classes_with_the_same_name_and_term(String language, String day, String told) {
+        UUID twin = yoga("'" + day + "': '18:00-19:00'");
+        edit(twin, "'firstDay': '2027-03-17'");
+        Person cleo = withPassFor("Cleo", twin, "");
+        OWNER.send("PATCH", "/api/members/" + DESK.member().id(), "{'locale': '" + language + "'}")
+                .expect(200);
+        String csv = Client.send(OWNER.request("/api/members/export").header("Accept-Language", language))
+                .expect(200)
+                .response()
+                .body();
+        OWNER.send("PATCH", "/api/members/" + DESK.member().id(), "{'locale': 'en'}")
+                .expect(200);
+        STUDIO.db.execute(
+                "delete from member_pass where member_id = ?", cleo.member().id());
+
+        Client.send(OWNER.request("/api/members/import")
+                        .header("Content-Type", "text/csv")
+                        .POST(BodyPublishers.ofString(csv)))
+                .expect(200);
+
+        assertThat(validFor(cleo)).containsExactly(twin.toString());
+        assertThat(csv).contains(told);
     }
 }
