@@ -76,7 +76,7 @@ final class BookingService {
         addFirstOperator(settings, new Staff(transactions, passwords));
         running.every(Duration.ofSeconds(5), () -> transactions.run(approvals::expireHolds));
         running.every(Duration.ofSeconds(1), () -> reminders.refreshQueued(transactions, REMINDER_BATCH));
-        running.every(Duration.ofMinutes(1), new DiscardedReminders(transactions, clock)::markAll);
+        running.every(Duration.ofHours(1), new DiscardedReminders(transactions, clock)::markAll);
         running.every(Duration.ofSeconds(5), useCases.waitlists()::review);
         running.every(Duration.ofSeconds(15), useCases.announcements()::sendDue);
         running.every(Duration.ofMinutes(1), useCases.resources()::returnClosedVisits);

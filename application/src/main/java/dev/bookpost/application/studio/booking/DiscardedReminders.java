@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record DiscardedReminders(Transactions transactions, Clock clock) {
-    /** Marks the bookings whose reminders were discarded. Call it every minute, from any number of processes. */
+    /** Marks the bookings whose reminders were discarded. Call it every hour, from any number of processes. */
     public void markAll() {
         for (UUID id : transactions.call(tx -> tx.terms().withUnmarkedDiscard(clock.instant()))) {
             transactions.run(tx -> {
