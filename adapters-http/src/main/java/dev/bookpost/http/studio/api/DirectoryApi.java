@@ -91,8 +91,8 @@ record DirectoryApi(UseCases useCases, Limits limits) {
     }
 
     /**
-     * Refuses a file that reads differently in the detected and the declared encoding, because either can be wrong. A short Korean file can be
-     * valid UTF-8 by accident, and some clients declare the same charset for every file.
+     * Many clients send the same charset with every file, so it does not override the detection. But a short Korean file can be valid UTF-8
+     * by accident, so a file that has a reading in both is refused.
      */
     private static String charsetOf(EncodedFile upload, Optional<String> declared) {
         Optional<Encoding> detected = upload.detect();
@@ -100,7 +100,7 @@ record DirectoryApi(UseCases useCases, Limits limits) {
             return declared.orElseThrow(() -> unclear(upload));
         }
         Encoding encoding = detected.get();
-        if (declared.isPresent() && !upload.readsTheSame(encoding.charset(), Encoding.charsetNamed(declared.get()))) {
+        if (declared.isPresent() && upload.hasOtherReading(encoding.charset(), Encoding.charsetNamed(declared.get()))) {
             throw new Refusal(Map.of("charset", "fault.csv.conflict|" + declared.get() + "|" + encoding.label()));
         }
         return encoding.label();

@@ -64,9 +64,13 @@ public final class EncodedFile {
         });
     }
 
-    /** Whether another encoding gives the same text, as most do for ASCII. Throws the refusal of {@link #text} for the first. */
-    public boolean readsTheSame(Charset charset, Charset other) {
-        return Optional.of(text(charset)).equals(decode(ByteBuffer.wrap(bytes), other));
+    /** Whether the file is also valid in another encoding, as a different text. A single-byte encoding fits any file, so it does not count. */
+    public boolean hasOtherReading(Charset charset, Charset other) {
+        return other.canEncode()
+                && other.newEncoder().maxBytesPerChar() > 1
+                && decode(ByteBuffer.wrap(bytes), other)
+                        .filter(reading -> !reading.equals(text(charset)))
+                        .isPresent();
     }
 
     /** Returns the encodings that the user can choose, each with some words of the file as it reads them. */

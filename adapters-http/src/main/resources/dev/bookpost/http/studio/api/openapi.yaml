@@ -635,8 +635,8 @@ paths:
         refused if an unknown column could be their expiry date, and one with an ambiguous date unless you pass `dateOrder`.
         Doubtful passes are reported as warnings, and `skippedColumns` names every column that was not imported. No saved name,
         phone number or language is replaced. UTF-8, UTF-16 with a byte order mark, and most Korean files are recognised. Any other
-        file is read in the `charset` of `Content-Type`, and is refused without one. A `charset` that contradicts the recognised
-        encoding is refused too.
+        file is read in the `charset` of `Content-Type`, and is refused without one. A recognised file is refused if it is also valid,
+        as a different text, in a multi-byte `charset`.
       parameters:
         - { name: dateOrder, in: query, description: For dates such as 03/04/2027, schema: { type: string, enum: [DAY_FIRST, MONTH_FIRST, YEAR_FIRST] } }
         - { name: dryRun, in: query, schema: { type: boolean } }

@@ -90,19 +90,19 @@ class ImportEncodingTest extends StudioFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "황철호, windows-949, windows-949",
-        "김민수 Zoë, UTF-8, ISO-8859-1",
-        "김민수 Zoë, UTF-8, windows-1250",
-        "김민수 Zoë, UTF-8, us-ascii",
-        "김민수 Zoë, UTF-16, ISO-8859-1",
-        "김민수 Zoë, UTF-16, UTF-8",
-        "김민수 이서연 박지훈 최수아, windows-949, windows-1252"
-    })
-    void a_charset_that_contradicts_the_detected_encoding_is_refused(String name, String savedAs, String declared) {
-        Client.Answer answer = upload(name, savedAs, "text/csv; charset=" + declared);
+    @CsvSource({"UTF-8, ISO-8859-1", "UTF-8, windows-1250", "UTF-8, us-ascii", "UTF-16, ISO-8859-1", "UTF-16, UTF-8"})
+    void unicode_is_read_whatever_charset_the_client_always_sends(String savedAs, String declared) {
+        Client.Answer answer = upload("김민수 Zoë", savedAs, "text/csv; charset=" + declared);
 
-        assertThat(answer.expect(400).json().toString()).contains("Content-Type says " + declared);
+        assertThat(answer.expect(200).text("charset")).startsWith(savedAs);
+        assertThat(stored()).containsExactly("김민수 Zoë");
+    }
+
+    @Test
+    void a_korean_file_that_is_valid_utf_8_by_accident_is_not_misread() {
+        Client.Answer answer = upload("황철호", "windows-949", "text/csv; charset=windows-949");
+
+        assertThat(answer.expect(400).json().toString()).contains("Content-Type says windows-949");
         assertThat(stored()).isEmpty();
     }
 
