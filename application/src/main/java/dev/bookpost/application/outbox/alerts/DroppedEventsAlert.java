@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the operator, at most daily, about the events on which a listener has failed for a day. It is not thread-safe. */
+/** Tells the operator, at most daily, about the events on which a listener has failed for a day. It is thread-safe. */
 @NullMarked
 public final class DroppedEventsAlert {
 
@@ -37,7 +37,7 @@ public final class DroppedEventsAlert {
                 : "events-logged"; // a log line must not silence another process's webhook
     }
 
-    public void add(EmailEvent event) {
+    public synchronized void add(EmailEvent event) {
         if (first == null) {
             first = event;
             dueAt = clock.instant().plus(COLLECT_FOR);
@@ -46,8 +46,16 @@ public final class DroppedEventsAlert {
     }
 
     /** Posts the alert if its time has come, and returns when to call this again. */
-    public Optional<Duration> post() {
-        if (first != null && !clock.instant().isBefore(dueAt)) {
+    public synchronized Optional<Duration> post() {
+        if (!clock.instant().isBefore(dueAt)) {
+            postNow();
+        }
+        return first == null ? Optional.empty() : Optional.of(Duration.between(clock.instant(), dueAt));
+    }
+
+    /** Posts the alert, if there is one, without waiting for more events. */
+    public synchronized void postNow() {
+        if (first != null) {
             dueAt = clock.instant().plus(TRY_EVERY);
             alertLog.refresh();
             if (alertLog.postAtMostEvery(Duration.ofDays(1), kind, describe(first))) {
@@ -55,7 +63,6 @@ public final class DroppedEventsAlert {
                 count = 0;
             }
         }
-        return first == null ? Optional.empty() : Optional.of(Duration.between(clock.instant(), dueAt));
     }
 
     private String describe(EmailEvent example) {

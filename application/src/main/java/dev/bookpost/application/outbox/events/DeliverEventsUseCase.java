@@ -124,6 +124,11 @@ public final class DeliverEventsUseCase {
         });
     }
 
+    /** Posts the alert about dropped events at once, because a stopping process would lose it. */
+    void postAlertNow() {
+        alert.postNow();
+    }
+
     /** Logs and deletes the events that no process has taken for the retention period. */
     public static void deleteUntaken(OutboxTransactions transactions, Duration retention) {
         Batches.repeatWhile(() -> {

@@ -129,8 +129,12 @@ final class ListenerCalls {
         return isDone(thread.submit(() -> {}), limit);
     }
 
-    /** Waits as {@link #await} does, and then leaves the remaining stored events to the next process. */
+    /**
+     * Waits as {@link #await} does, and then leaves the remaining stored events to the next process. An alert about dropped events is posted
+     * in the rest of the time.
+     */
     void stop(Duration limit) {
+        long start = System.nanoTime();
         boolean hasFinished = await(limit);
         isStopped = true;
         waiting.clear();
@@ -138,11 +142,18 @@ final class ListenerCalls {
             log.warn(
                     "Listeners are still busy at shutdown. The remaining failures are stored for the next process that sends");
         }
+        Future<?> alert = onOwnThread("outbox-listeners-alert", stored::postAlertNow);
         if (setTimer(null) || !hasFinished) {
-            FutureTask<Boolean> release = new FutureTask<>(stored::release, true);
-            Thread.ofPlatform().daemon().name("outbox-listeners-release").start(release); // the database may hang
-            isDone(release, TIME_TO_RELEASE);
+            isDone(onOwnThread("outbox-listeners-release", stored::release), TIME_TO_RELEASE);
         }
+        isDone(alert, limit.plus(TIME_TO_RELEASE).minusNanos(System.nanoTime() - start));
+    }
+
+    /** A listener, the database or the alert channel may hang, and must hold up neither the others nor the shutdown. */
+    private static Future<?> onOwnThread(String name, Runnable work) {
+        FutureTask<Boolean> task = new FutureTask<>(work, true);
+        Thread.ofPlatform().daemon().name(name).start(task);
+        return task;
     }
 
     private static boolean isDone(Future<?> task, Duration limit) {

@@ -60,7 +60,8 @@ import org.jspecify.annotations.Nullable;
  * {@code housekeeping} runs one such task, {@code outbox-settler} writes results at full speed,
  * {@code outbox-monitoring} reads for gauges and health checks, and
  * {@code relay-watchdog} enforces SMTP deadlines. Shutdown uses {@code outbox-drain} and {@code outbox-alerts}. The
- * library adds {@code outbox-startup} to load classes and {@code outbox-listeners} to call listeners, and the starter
+ * library adds {@code outbox-startup} to load classes and {@code outbox-listeners} to call listeners, whose shutdown
+ * uses {@code outbox-listeners-alert} and {@code outbox-listeners-release}. The starter
  * adds {@code bookpost-spare-borrower} to wait for a connection.
  */
 @NullMarked

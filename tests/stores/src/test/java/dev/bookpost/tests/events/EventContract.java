@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.bookpost.application.outbox.events.DeliverEventsUseCase;
 import dev.bookpost.application.outbox.events.EventListeners;
 import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -271,5 +273,56 @@ public abstract class EventContract extends StoredEventContract {
                 .isNotEmpty();
         turns.release();
         hanging.stop(Eventually.LONGEST);
+    }
+
+    /** Returns a process whose listener throws on the event of {@code order:1}, and hangs on any other. Its clock stands still. */
+    private EventListeners afterDroppingAnEvent(AlertChannel alerts) {
+        EventListeners job = new EventListeners(
+                database.store,
+                event -> {
+                    if ("order:1".equals(event.reference())) {
+                        throw new IllegalStateException("Broken");
+                    }
+                    waitForTurn(null);
+                },
+                LEASE,
+                () -> Origin.UNMARKED,
+                alerts,
+                () -> Instant.EPOCH);
+        job.adopt((origins, repository) -> origins);
+        Eventually.until(() -> database.events() == 0);
+        return job;
+    }
+
+    @Test
+    void a_job_that_drops_an_event_posts_the_alert_before_it_exits() {
+        UUID id = leaveFailingForADay();
+        List<String> alerts = new CopyOnWriteArrayList<>();
+
+        afterDroppingAnEvent(alerts::add).stop(Eventually.LONGEST);
+
+        assertThat(alerts).singleElement().asString().contains("failed for a day", id.toString());
+    }
+
+    @Test
+    void the_alert_at_shutdown_waits_for_no_hanging_listener_and_shutdown_for_no_hanging_channel() {
+        leaveFailingForADay();
+        List<String> alerts = new CopyOnWriteArrayList<>();
+        EventListeners job = afterDroppingAnEvent(alert -> {
+            alerts.add(alert);
+            turns.acquireUninterruptibly();
+        });
+        leave(Origin.UNMARKED, "order:2");
+        database.ageEvents(LEASE);
+        job.adopt((origins, repository) -> origins);
+        Eventually.until(() -> !heard.isEmpty());
+
+        CompletableFuture<Void> shutdown = CompletableFuture.runAsync(() -> job.stop(Duration.ZERO));
+
+        Eventually.until(() -> shutdown.isDone() && !alerts.isEmpty());
+        shutdown.join();
+        turns.release(2);
+        job.stop(Eventually.LONGEST);
+        assertThat(alerts).hasSize(1);
     }
 }

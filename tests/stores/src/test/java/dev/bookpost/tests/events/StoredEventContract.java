@@ -53,6 +53,18 @@ abstract class StoredEventContract extends StoreFixture {
         return event.emailId();
     }
 
+    /** Stores a free event that its next failure will drop, and returns its email's id. */
+    UUID leaveFailingForADay() {
+        UUID id = leave(Origin.UNMARKED, "order:1");
+        database.store.call(outbox -> {
+            EventRepository events = outbox.events();
+            events.postpone(List.of(events.takeDue(holder, 1).getFirst().id()), holder, Duration.ZERO);
+            return true;
+        });
+        database.ageEvents(Duration.ofDays(1));
+        return id;
+    }
+
     /** Runs until nothing is left to do, and returns the alerts. */
     private List<String> run(Consumer<EmailEvent> listener) {
         List<String> alerts = new ArrayList<>();
