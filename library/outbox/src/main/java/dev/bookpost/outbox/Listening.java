@@ -48,9 +48,9 @@ final class Listening {
         return listeners == null ? next : new WrittenEmails(listeners::onWritten, next);
     }
 
-    void onDelivered(UUID id) {
+    void onDelivered(List<UUID> ids) {
         if (listeners != null) {
-            listeners.onDelivered(id);
+            listeners.onDelivered(ids);
         }
     }
 

@@ -42,7 +42,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param transactions the dispatcher's, so that an email is finished here as it would be there
  * @param observer hears of the emails that an event has ended
- * @param onDelivered is given the id of an email when its delivery is first recorded
+ * @param onDelivered is given the ids of the emails whose delivery has been recorded for the first time
  */
 @NullMarked
 public record RecordEventUseCase(
@@ -51,7 +51,7 @@ public record RecordEventUseCase(
         MailRules rules,
         RecordBounceUseCase recordBounce,
         DispatchObserver observer,
-        Consumer<UUID> onDelivered,
+        Consumer<List<UUID>> onDelivered,
         InstantSource clock) {
     /**
      * Applies up to a few hundred events, in a few round trips. Returns those that it ignored, because they identify none of our emails or
@@ -98,7 +98,9 @@ public record RecordEventUseCase(
         if (!outcome.ended().isEmpty()) {
             observer.settled(outcome.ended(), Duration.ofNanos(System.nanoTime() - start));
         }
-        outcome.delivered().forEach(onDelivered);
+        if (!outcome.delivered().isEmpty()) {
+            onDelivered.accept(outcome.delivered());
+        }
         Set<UUID> undone = store.bounces().deleteSoftBefore(outcome.undoesBouncesUntil());
         List<Match> bounces = outcome.bounces().stream()
                 .map(match -> undone.contains(match.email().id())

@@ -169,15 +169,15 @@ public final class EventListeners implements FailureEvents {
         EmailEvent.ofFailure(mail).map(List::of).ifPresent(this::afterCommit);
     }
 
-    /** Takes an email whose delivery a provider has reported. */
-    public void onDelivered(UUID id) {
-        calls.submit(() -> {
-            try {
-                store.find(id).ifPresent(email -> tell(EmailEvent.of(EmailEvent.Type.DELIVERED, email)));
-            } catch (RuntimeException e) {
-                log.warn("Could not read email {} for its DELIVERED event", id, e);
-            }
-        });
+    /** Takes the emails whose delivery a provider has reported, and reads them with one query on the calling thread. */
+    public void onDelivered(List<UUID> ids) {
+        try {
+            store.manage(repository -> find(repository, ids))
+                    .reversed() // oldest first
+                    .forEach(email -> pass(EmailEvent.of(EmailEvent.Type.DELIVERED, email)));
+        } catch (RuntimeException e) {
+            log.warn("Could not read emails {} for their DELIVERED events", ids, e);
+        }
     }
 
     private void pass(EmailEvent event) {

@@ -278,13 +278,13 @@ public final class OutboxRuntime implements AutoCloseable {
     /**
      * Returns what handles the providers' webhooks. It works whether or not this runtime has been started.
      *
-     * @param onDelivered is given the id of an email when its delivery is first recorded
+     * @param onDelivered is given the ids of the emails whose delivery has been recorded for the first time
      */
     public ReceiveEventsUseCase events(
             List<EventParser> parsers,
             RecordBounceUseCase recordBounce,
             DispatchObserver metrics,
-            Consumer<UUID> onDelivered) {
+            Consumer<List<UUID>> onDelivered) {
         webhooks = parsers.stream().map(EventParser::provider).collect(Collectors.toUnmodifiableSet());
         DispatchObserver observer =
                 new WrittenEmails(this::onWrittenOutsidePolls, new WrittenEmails(work::onWritten, metrics));

@@ -131,7 +131,7 @@ public abstract class DeliveryContract {
             }
         };
         RecordBounceUseCase bounces = new RecordBounceUseCase(store().bounces());
-        return new RecordEventUseCase(store(), store(), rules, bounces, listener, delivered::add, clock)
+        return new RecordEventUseCase(store(), store(), rules, bounces, listener, delivered::addAll, clock)
                 .record("resend", List.of(event))
                 .isEmpty();
     }

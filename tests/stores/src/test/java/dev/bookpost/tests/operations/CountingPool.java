@@ -6,26 +6,37 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Counts the JDBC calls of one thread that a driver may send to the database. */
+/** Counts the JDBC calls that a driver may send to the database. */
 final class CountingPool extends HikariDataSource {
     private static final Pattern SENDS =
             Pattern.compile("execute.*|commit|rollback|.*Savepoint|setAutoCommit|setTransactionIsolation");
 
-    private volatile Thread counted;
-    private int calls;
+    private final AtomicInteger calls = new AtomicInteger();
+    private volatile Predicate<Thread> isCounted = thread -> false;
 
     CountingPool(String url) {
         setJdbcUrl(url);
         setMinimumIdle(0);
     }
 
+    /** Counts only the calling thread. */
     int roundTripsOf(Runnable action) {
-        counted = Thread.currentThread();
-        calls = 0;
+        return count(Thread.currentThread()::equals, action);
+    }
+
+    int roundTripsOfAllThreadsDuring(Runnable action) {
+        return count(thread -> true, action);
+    }
+
+    private int count(Predicate<Thread> threads, Runnable action) {
+        isCounted = threads;
+        calls.set(0);
         action.run();
-        return calls;
+        return calls.get();
     }
 
     @Override
@@ -36,9 +47,9 @@ final class CountingPool extends HikariDataSource {
     private <T> T counting(Class<T> type, Object target) {
         return type.cast(Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    if (Thread.currentThread().equals(counted)
+                    if (isCounted.test(Thread.currentThread())
                             && SENDS.matcher(method.getName()).matches()) {
-                        calls++;
+                        calls.incrementAndGet();
                     }
                     try {
                         Object result = method.invoke(target, arguments);

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.bounces.SuppressedAddress;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxEvent;
+import dev.bookpost.outbox.OutboxListener;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.providers.StandIn;
@@ -66,14 +67,18 @@ abstract class WebhookBatchContract extends WebhookFixture {
     }
 
     private JdbcMailOutbox receiver(DataSource pool) {
+        return receiver(pool, event -> {
+            if (event.type() == OutboxEvent.Type.BOUNCED) {
+                bounces.add(event);
+            }
+        });
+    }
+
+    private JdbcMailOutbox receiver(DataSource pool, OutboxListener listener) {
         return MailOutbox.builder(pool)
                 .skipMigrations()
                 .url(provider.url())
-                .listener(event -> {
-                    if (event.type() == OutboxEvent.Type.BOUNCED) {
-                        bounces.add(event);
-                    }
-                })
+                .listener(listener)
                 .build();
     }
 
@@ -111,6 +116,27 @@ abstract class WebhookBatchContract extends WebhookFixture {
         assertThat(emails).allMatch(email -> suppressed.contains(email.recipient()));
         assertThat(outbox.delivery(bounces.getFirst().id()).orElseThrow().deliveredAt())
                 .isNotNull();
+    }
+
+    @Test
+    void telling_listeners_of_deliveries_takes_no_round_trip_for_each() {
+        List<StandIn.Email> emails = sendEmails(600);
+        Webhook batch = batch(emails, Event.DELIVERED);
+        List<OutboxEvent> heard = new CopyOnWriteArrayList<>();
+        try (CountingPool pool = new CountingPool(database.url);
+                JdbcMailOutbox receiver = receiver(pool, heard::add)) {
+            int roundTrips = pool.roundTripsOfAllThreadsDuring(() -> {
+                assertThat(receive(receiver, batch)).isEqualTo(200);
+                Eventually.until(() -> heard.size() >= emails.size());
+            });
+
+            assertThat(roundTrips).isLessThanOrEqualTo(emails.size() / 4);
+        }
+        assertThat(heard).map(OutboxEvent::type).containsOnly(OutboxEvent.Type.DELIVERED);
+        assertThat(heard)
+                .map(OutboxEvent::recipient)
+                .containsExactlyInAnyOrderElementsOf(
+                        emails.stream().map(StandIn.Email::recipient).toList());
     }
 
     @Test
