@@ -144,6 +144,9 @@ record OutboxDatabase(DataSource dataSource, String schema, OwnOrigin origin) {
         } else if (database.kind() == DatabaseKind.POSTGRESQL) {
             Migrator.warnAboutOtherRoles(dataSource, schema);
         }
+        if (database.kind() == DatabaseKind.MYSQL || database.kind() == DatabaseKind.MARIADB) {
+            warnAboutMissingGrants(database);
+        }
         return DeferredPort.store(connection -> store(database), this::ping);
     }
 
@@ -160,11 +163,8 @@ record OutboxDatabase(DataSource dataSource, String schema, OwnOrigin origin) {
     private void requireWritable(Detected database) {
         switch (database.kind()) {
             case POSTGRESQL -> PostgresWriteCheck.run(dataSource, schema);
-            case MYSQL, MARIADB -> {
-                PrefixedMigrations tables = migrations(dataSource, database);
-                warnAboutMissingGrants(MysqlWriteCheck.run(
-                        dataSource, tables.qualifiedTables(), tables.optionalTables(), store(database)));
-            }
+            case MYSQL, MARIADB ->
+                MysqlWriteCheck.run(dataSource, migrations(dataSource, database).qualifiedTables(), store(database));
             case H2 -> {}
         }
     }
@@ -262,7 +262,10 @@ record OutboxDatabase(DataSource dataSource, String schema, OwnOrigin origin) {
         }
     }
 
-    private static void warnAboutMissingGrants(List<String> tables) {
+    /** A process that does not send needs these tables too, for example to store the events of its webhooks. */
+    private void warnAboutMissingGrants(Detected database) {
+        List<String> tables = MysqlWriteCheck.findDenied(
+                dataSource, migrations(dataSource, database).optionalTables());
         if (!tables.isEmpty()) {
             LoggerFactory.getLogger(OutboxDatabase.class)
                     .warn(
