@@ -146,6 +146,23 @@ class ExamplesTest {
         check(java("-jar", "spring/target/spring-example-1.jar"), this::type);
     }
 
+    /** Both Spring examples have the same sources. */
+    @Test
+    void the_spring_example_flags_only_the_member_whose_email_was_refused() throws IOException {
+        provider.script = (stage, argument) ->
+                stage.equals("RCPT") && argument.equals("bob@mail.example") ? "550 5.1.1 No such user" : null;
+        start(java("-jar", "spring-boot3/target/spring-boot3-example-1.jar"));
+        Sql database = new Sql(url);
+
+        assertThat(type("ann@mail.example")).isTrue();
+        await(() -> provider.accepted.size() == 1);
+        assertThat(type("bob@mail.example")).isTrue();
+
+        await(() -> database.count("member where delivery_failed") > 0);
+        assertThat(database.column("select email from member where delivery_failed"))
+                .containsExactly("bob@mail.example");
+    }
+
     @Test
     void psql() throws IOException {
         Cli.on(url, "migrate", "--outbox-schema", "bookpost").succeeded();

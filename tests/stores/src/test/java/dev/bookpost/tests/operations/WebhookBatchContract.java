@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -211,5 +212,25 @@ abstract class WebhookBatchContract extends WebhookFixture {
             receiver.drain(Eventually.LONGEST);
         }
         assertThat(losses.undelivered()).isEmpty();
+    }
+
+    @Test
+    void a_listener_that_hangs_does_not_hold_up_the_answer() {
+        List<StandIn.Email> emails = sendEmails(3);
+        Semaphore turns = new Semaphore(0);
+        try (JdbcMailOutbox receiver = receiver(database.pool, event -> turns.acquireUninterruptibly())) {
+            try {
+                for (Event event : List.of(Event.DELIVERED, Event.COMPLAINT, Event.HARD_BOUNCE)) {
+                    assertThat(CompletableFuture.supplyAsync(() -> receive(receiver, batch(emails, event))))
+                            .succeedsWithin(Eventually.LONGEST)
+                            .isEqualTo(200);
+                    Eventually.until(turns::hasQueuedThreads);
+                }
+                assertThat(database.events()).isEqualTo(6);
+            } finally {
+                turns.release(1_000);
+                receiver.drain(Eventually.LONGEST);
+            }
+        }
     }
 }

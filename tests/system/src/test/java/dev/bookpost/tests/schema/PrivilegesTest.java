@@ -7,14 +7,22 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.db.schema.Migrator;
+import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.persistence.outbox.postgres.PostgresWriteCheck;
+import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.outbox.FakeGateway;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -124,6 +132,38 @@ class PrivilegesTest {
             }
             assertThatThrownBy(() -> PostgresWriteCheck.run(limited, "bookpost"))
                     .hasMessageContaining("DELETE on email_outbox");
+        }
+    }
+
+    @Test
+    void a_role_from_before_the_table_of_events_can_store_deliver_and_delete_them() throws SQLException {
+        try (HikariDataSource owner = Cli.pool(database.url(), 1);
+                HikariDataSource limited = Cli.pool(urlAsRole, 3)) {
+            Migrator.run(owner, transaction -> {
+                transaction.execute("create schema bookpost; set local search_path = bookpost");
+                SchemaPart.OUTBOX.migrateTo(transaction, "25");
+            });
+            database.execute("grant usage on schema bookpost to " + role);
+            database.execute("grant select, insert, update, delete on all tables in schema bookpost to " + role);
+            Migrator.migrateOutbox(owner, "bookpost");
+
+            List<Integer> storedDuringCall = new CopyOnWriteArrayList<>();
+            try (JdbcMailOutbox outbox = MailOutbox.builder(limited)
+                            .skipMigrations()
+                            .from("hello@shop.example")
+                            .listener(event -> storedDuringCall.add(database.count("bookpost.outbox_event")))
+                            .build();
+                    Connection connection = Jdbc.begin(limited)) {
+                UUID id = outbox.enqueue(
+                        connection,
+                        OutgoingEmail.to("ann@mail.example").subject("Welcome").text("Hello"));
+                connection.commit();
+                outbox.discard(id);
+                outbox.drain(Eventually.LONGEST);
+            }
+
+            assertThat(storedDuringCall).containsExactly(1);
+            assertThat(database.count("bookpost.outbox_event")).isZero();
         }
     }
 

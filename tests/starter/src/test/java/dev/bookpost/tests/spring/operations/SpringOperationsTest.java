@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.JdbcMailOutbox;
@@ -125,6 +126,20 @@ public class SpringOperationsTest extends SpringHost {
                         .findAny()
                         .orElseThrow()
                         .invoke(new InvocationContext(user, arguments)));
+    }
+
+    @Test
+    void the_endpoint_shows_the_explanation_of_a_bounce() {
+        start("bookpost.outbox.dispatch=false", "management.endpoints.web.exposure.include=mailoutbox");
+        UUID id = commit(welcome(ANN));
+        outbox.sendDue();
+        outbox.recordBounce(id, BounceType.SOFT, "552 5.2.2 Mailbox full");
+
+        assertThat(List.of(
+                        Map.<String, Object>of("what", id.toString()),
+                        Map.<String, Object>of("what", "emails", "state", "sent")))
+                .allSatisfy(
+                        request -> assertThat(call("read", request)).contains("explanation=552 5.2.2 Mailbox full"));
     }
 
     @Test
