@@ -60,7 +60,8 @@ import org.jspecify.annotations.Nullable;
  * {@code housekeeping} runs one such task, {@code outbox-settler} writes results at full speed,
  * {@code outbox-monitoring} reads for gauges and health checks, and
  * {@code relay-watchdog} enforces SMTP deadlines. Shutdown uses {@code outbox-drain} and {@code outbox-alerts}. The
- * library adds {@code outbox-startup} to load classes and {@code outbox-listeners} to call listeners, and the starter
+ * library adds {@code outbox-startup} to load classes and {@code outbox-listeners} to call listeners, whose shutdown
+ * uses {@code outbox-listeners-alert} and {@code outbox-listeners-release}. The starter
  * adds {@code bookpost-spare-borrower} to wait for a connection.
  */
 @NullMarked
@@ -277,13 +278,13 @@ public final class OutboxRuntime implements AutoCloseable {
     /**
      * Returns what handles the providers' webhooks. It works whether or not this runtime has been started.
      *
-     * @param onDelivered is given the id of an email when its delivery is first recorded
+     * @param onDelivered is given the ids of the emails whose delivery has been recorded for the first time
      */
     public ReceiveEventsUseCase events(
             List<EventParser> parsers,
             RecordBounceUseCase recordBounce,
             DispatchObserver metrics,
-            Consumer<UUID> onDelivered) {
+            Consumer<List<UUID>> onDelivered) {
         webhooks = parsers.stream().map(EventParser::provider).collect(Collectors.toUnmodifiableSet());
         DispatchObserver observer =
                 new WrittenEmails(this::onWrittenOutsidePolls, new WrittenEmails(work::onWritten, metrics));
