@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum MigrationFolder {
-    POSTGRESQL("db/outbox", 26),
+    POSTGRESQL("db/outbox", 27),
     MYSQL("db/mysql/outbox", 16),
     H2("db/h2/outbox", 16);
 

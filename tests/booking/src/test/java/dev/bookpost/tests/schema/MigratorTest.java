@@ -43,6 +43,20 @@ class MigratorTest {
                 .isEqualTo("493129038");
     }
 
+    /** The bundled server has no lz4, and Testcontainers' has. */
+    @Test
+    void queued_contents_use_lz4_exactly_if_the_server_has_it() {
+        try (HikariDataSource pool = Cli.pool(database.url(), 1)) {
+            Migrator.migrateOutbox(pool, "mail");
+        }
+        database.execute("select mail.outbox_enqueue('ann@mail.example', 'News', repeat('Hello ', 5000))");
+
+        boolean hasLz4 =
+                database.count("pg_settings where name = 'default_toast_compression' and 'lz4' = any (enumvals)") > 0;
+        assertThat(database.value("select pg_column_compression(payload) from mail.email_outbox"))
+                .isEqualTo(hasLz4 ? "lz4" : "pglz");
+    }
+
     @Test
     void a_slow_migration_is_not_cut_off_by_any_timeout() {
         database.execute("""
