@@ -100,10 +100,18 @@ record DirectoryApi(UseCases useCases, Limits limits) {
             return declared.orElseThrow(() -> unclear(upload));
         }
         Encoding encoding = detected.get();
-        if (declared.isPresent() && upload.hasOtherReading(encoding.charset(), Encoding.charsetNamed(declared.get()))) {
+        if (declared.isPresent() && hasOtherReading(upload, encoding, declared.get())) {
             throw new Refusal(Map.of("charset", "fault.csv.conflict|" + declared.get() + "|" + encoding.label()));
         }
         return encoding.label();
+    }
+
+    private static boolean hasOtherReading(EncodedFile upload, Encoding detected, String declared) {
+        try {
+            return upload.hasOtherReading(detected.charset(), Encoding.charsetNamed(declared));
+        } catch (Refusal _) { // a name such as utf8mb4 is no encoding. Reading the file finds any other error again
+            return false;
+        }
     }
 
     private static Optional<String> declaredCharset(Context ctx) {

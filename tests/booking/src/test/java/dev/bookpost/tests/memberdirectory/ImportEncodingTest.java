@@ -109,6 +109,7 @@ class ImportEncodingTest extends StudioFixture {
     @ParameterizedTest
     @CsvSource({
         "Ann, UTF-8, ISO-8859-1",
+        "김민수 Zoë, UTF-8, utf8mb4",
         "김민수 Zoë, UTF-8, utf-8",
         "김민수 Zoë, UTF-16, UTF-16",
         "김민수 Zoë, x-UTF-16LE-BOM, UTF-16",

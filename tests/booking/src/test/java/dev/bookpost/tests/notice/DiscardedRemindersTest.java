@@ -80,7 +80,7 @@ class DiscardedRemindersTest extends ClockFixture {
         assertThat(email(ann, "booking-reminder")).contains("16 March");
     }
 
-    /** The service runs the job every minute. */
+    /** The service runs the job every hour. */
     private static void expireHistory() {
         new DiscardedReminders(STUDIO.transactions, CLOCK).markAll();
         STUDIO.db.execute("delete from email_history");

@@ -131,12 +131,7 @@ public final class Enqueuer {
 
     private <T> T inCurrentTransaction(boolean isOneCall, Work<T> work) {
         requireTransaction();
-        boolean mayHaveEnded = TransactionStates.of(dataSource) != TransactionStates.State.OPEN;
-        boolean mayCommit = mayHaveEnded && !(threadConnection.isNested() && mayHaveWrites());
-        if (mayHaveEnded && ListenerCommit.isInListener() && !mayHaveWrites()) {
-            TransactionSynchronizationManager.registerSynchronization(
-                    new ListenerCommit(DataSourceUtils.getConnection(dataSource)));
-        }
+        boolean mayCommit = TransactionStates.of(dataSource) != TransactionStates.State.OPEN && !mayHaveOuterWrites();
         T result = Objects.requireNonNull(jdbc.execute((Connection connection) ->
                 isOneCall && outbox instanceof JdbcMailOutbox && connections.isKnown(connection)
                         ? callerTransaction.withOneCall(connection, work)
@@ -160,11 +155,13 @@ public final class Enqueuer {
         }
     }
 
-    /** Spring does not say whose callback is running. Uncommitted writes may belong to an outer transaction that is still open. */
-    private boolean mayHaveWrites() {
-        return !(outbox instanceof JdbcMailOutbox)
-                || Boolean.TRUE.equals(jdbc.execute((Connection connection) -> callerTransaction.runOrMarkRollbackOnly(
-                        connection, same -> new SessionProbe(same).mayHaveWrites())));
+    /** Spring does not say whose afterCommit callback is running. Uncommitted writes show that it is not ours. */
+    private boolean mayHaveOuterWrites() {
+        return threadConnection.isNested()
+                && (!(outbox instanceof JdbcMailOutbox)
+                        || Boolean.TRUE.equals(
+                                jdbc.execute((Connection connection) -> callerTransaction.runOrMarkRollbackOnly(
+                                        connection, same -> new SessionProbe(same).mayHaveWrites()))));
     }
 
     private boolean isReadOnly() {

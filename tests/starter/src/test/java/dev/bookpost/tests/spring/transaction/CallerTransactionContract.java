@@ -50,7 +50,6 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -384,47 +383,6 @@ public abstract class CallerTransactionContract extends StoreFixture {
         inTransaction(kind, outer -> {
             insertOrder(kind);
             inTransaction(Kind.JTA, inner -> afterwards(kind, () -> send(kind)));
-            outer.setRollbackOnly();
-        });
-
-        assertThat(isOrderCommitted()).isFalse();
-        assertThat(database.emailsTo(ANN)).isZero();
-    }
-
-    private TransactionTemplate withManagerThatIsNoBean() {
-        return new TransactionTemplate(new DataSourceTransactionManager(hosts.get(Kind.JDBC).pool));
-    }
-
-    /** Like a {@code @TransactionalEventListener} that calls a {@code @Transactional} mail service. */
-    private void sendFromListener() {
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void afterCompletion(int result) {
-                inTransaction(Kind.JDBC, joined -> send(Kind.JDBC));
-            }
-        });
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void a_method_that_joins_a_finished_transaction_stores_its_email_even_if_the_manager_is_no_bean(boolean commits) {
-        withManagerThatIsNoBean().executeWithoutResult(status -> {
-            insertOrder(Kind.JDBC);
-            sendFromListener();
-            if (!commits) {
-                status.setRollbackOnly();
-            }
-        });
-
-        assertThat(isOrderCommitted()).isEqualTo(commits);
-        assertThat(database.emailsTo(ANN)).isOne();
-    }
-
-    @Test
-    void a_listener_does_not_commit_an_outer_transaction_whose_manager_is_no_bean() {
-        withManagerThatIsNoBean().executeWithoutResult(outer -> {
-            insertOrder(Kind.JDBC);
-            inTransaction(Kind.JTA, inner -> sendFromListener());
             outer.setRollbackOnly();
         });
 
