@@ -191,9 +191,9 @@ public final class Enqueuer {
         }
     }
 
-    /** Returns what an email that commits by itself must wait for: a JTA transaction, or the caller of an {@code @Async} method. */
+    /** Returns what an email that commits by itself must wait for: a transaction that it cannot join, or the caller of an {@code @Async} method. */
     private Optional<Trigger> triggerOrWarning(boolean hasConnection) {
-        if (!hasConnection && connections.isInJta() && CallerOutcome.isAwaited()) {
+        if ((hasConnection ? mayHaveEnded() : connections.isInJta()) && CallerOutcome.isAwaited()) {
             return Trigger.ofThisThread(NonAtomicSends::callSite);
         }
         if (AsyncCall.isRunning()) {
@@ -248,7 +248,19 @@ public final class Enqueuer {
     }
 
     private boolean hasEnded() {
-        return TransactionStates.of(dataSource) == TransactionStates.State.ENDED;
+        return TransactionStates.of(dataSource) == TransactionStates.State.ENDED || mayHaveEnded();
+    }
+
+    /**
+     * In a callback, the transaction of a manager that is not a bean may have ended, or be a new or an outer one. Committing its connection
+     * could include the application's work, and leaving it could lose the email. So the email commits by itself, and waits for the outcome.
+     */
+    private boolean mayHaveEnded() {
+        return TransactionStates.of(dataSource) == TransactionStates.State.UNKNOWN
+                && TransactionStates.isTransactionOpen()
+                && threadConnection.isManaged()
+                && TransactionStates.isInCallback()
+                && !mayHaveOuterWrites();
     }
 
     /** Hibernate turns auto-commit back on before Spring runs its afterCommit callbacks. */

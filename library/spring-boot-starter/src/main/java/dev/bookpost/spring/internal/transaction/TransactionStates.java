@@ -22,6 +22,7 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /**
  * Learns from the application's transaction managers which of a thread's JDBC transactions have ended.
@@ -56,6 +57,14 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
     public static boolean isTransactionOpen() {
         return TransactionSynchronizationManager.isActualTransactionActive()
                 && TransactionSynchronizationManager.isSynchronizationActive();
+    }
+
+    /** Whether this thread is in a callback of a finished transaction, such as an {@code AFTER_COMMIT} listener. It knows every manager. */
+    static boolean isInCallback() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(
+                        frame -> frame.getClassName().equals(TransactionSynchronizationUtils.class.getName())
+                                && frame.getMethodName().startsWith("invokeAfter")));
     }
 
     /** Whether this thread has a finished transaction, and none that is known to be open. */

@@ -21,6 +21,7 @@ import dev.bookpost.tests.spring.transaction.CallerTransactionContract;
 import dev.bookpost.tests.spring.transaction.PlainConnectionContract;
 import dev.bookpost.tests.spring.transaction.RollbackContract;
 import dev.bookpost.tests.spring.transaction.TransactionHost;
+import dev.bookpost.tests.spring.transaction.UnknownManagerContract;
 import dev.bookpost.tests.spring.transaction.XaTransactionContract;
 import dev.bookpost.tests.store.StoreFixture;
 import dev.bookpost.tests.upgrade.ReleasedDatabase;
@@ -43,6 +44,14 @@ class StarterOnPostgresTest {
         @Override
         protected String createDatabase() {
             return TestDatabase.createEmpty("caller_transaction");
+        }
+    }
+
+    @Nested
+    class UnknownManager extends UnknownManagerContract {
+        @Override
+        protected String createDatabase() {
+            return TestDatabase.createEmpty("unknown_manager");
         }
     }
 
