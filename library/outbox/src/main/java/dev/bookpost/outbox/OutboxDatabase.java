@@ -144,9 +144,6 @@ record OutboxDatabase(DataSource dataSource, String schema, OwnOrigin origin) {
         } else if (database.kind() == DatabaseKind.POSTGRESQL) {
             Migrator.warnAboutOtherRoles(dataSource, schema);
         }
-        if (database.kind() == DatabaseKind.MYSQL || database.kind() == DatabaseKind.MARIADB) {
-            warnAboutMissingGrants(database);
-        }
         return DeferredPort.store(connection -> store(database), this::ping);
     }
 
@@ -163,8 +160,11 @@ record OutboxDatabase(DataSource dataSource, String schema, OwnOrigin origin) {
     private void requireWritable(Detected database) {
         switch (database.kind()) {
             case POSTGRESQL -> PostgresWriteCheck.run(dataSource, schema);
-            case MYSQL, MARIADB ->
-                MysqlWriteCheck.run(dataSource, migrations(dataSource, database).qualifiedTables(), store(database));
+            case MYSQL, MARIADB -> {
+                PrefixedMigrations tables = migrations(dataSource, database);
+                warnAboutMissingGrants(MysqlWriteCheck.run(
+                        dataSource, tables.qualifiedTables(), tables.optionalTables(), store(database)));
+            }
             case H2 -> {}
         }
     }
@@ -262,10 +262,7 @@ record OutboxDatabase(DataSource dataSource, String schema, OwnOrigin origin) {
         }
     }
 
-    /** A process that does not send needs these tables too, for example to store the events of its webhooks. */
-    private void warnAboutMissingGrants(Detected database) {
-        List<String> tables = MysqlWriteCheck.findDenied(
-                dataSource, migrations(dataSource, database).optionalTables());
+    private static void warnAboutMissingGrants(List<String> tables) {
         if (!tables.isEmpty()) {
             LoggerFactory.getLogger(OutboxDatabase.class)
                     .warn(

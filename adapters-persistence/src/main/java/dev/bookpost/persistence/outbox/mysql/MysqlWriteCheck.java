@@ -31,8 +31,12 @@ public final class MysqlWriteCheck {
 
     private MysqlWriteCheck() {}
 
-    /** Takes the tables' qualified names, that of the emails first, and throws an {@link IllegalStateException} that names what to change. */
-    public static void run(DataSource database, List<String> tables, OutboxStore store) {
+    /**
+     * Takes the tables' qualified names, that of the emails first, and throws an {@link IllegalStateException} that names what to change.
+     * Returns those of the optional tables that lack a grant.
+     */
+    public static List<String> run(DataSource database, List<String> tables, List<String> optional, OutboxStore store) {
+        List<String> denied = new ArrayList<>();
         try {
             OwnConnections.call(database, connection -> {
                 try (ReadCommitted transaction = new ReadCommitted(connection, false);
@@ -42,6 +46,9 @@ public final class MysqlWriteCheck {
                     statement.execute(
                             "select id from " + tables.getFirst() + " where id is null for update skip locked");
                     tryWritesIfAllowed(statement, tables);
+                    optional.stream()
+                            .filter(table -> isDenied(statement, table))
+                            .forEach(denied::add);
                     transaction.commit();
                     return true;
                 }
@@ -59,25 +66,7 @@ public final class MysqlWriteCheck {
                         e);
             }
         }
-    }
-
-    /** Returns those of the tables that lack a grant, or none if it cannot find out. It uses plain JDBC, so jOOQ may still be loading. */
-    public static List<String> findDenied(DataSource database, List<String> tables) {
-        try {
-            return OwnConnections.call(database, connection -> {
-                try (ReadCommitted transaction = new ReadCommitted(connection, false);
-                        Statement statement = connection.createStatement()) {
-                    transaction.begin();
-                    List<String> denied = tables.stream()
-                            .filter(table -> isDenied(statement, table))
-                            .toList();
-                    transaction.commit();
-                    return denied;
-                }
-            });
-        } catch (SQLException e) { // an outage or a firewall is reported when sending starts
-            return List.of();
-        }
+        return denied;
     }
 
     private static boolean isDenied(Statement statement, String table) {

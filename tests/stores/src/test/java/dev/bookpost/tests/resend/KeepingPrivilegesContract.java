@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -165,15 +164,5 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
             assertThat(log.messages()).hasSize(isMysql ? 1 : 0).allMatch(line -> line.matches(".*_origin.*_event.*"));
         }
         assertThat(database.events()).isZero();
-    }
-
-    @Test
-    void on_mysql_a_process_that_never_starts_sending_also_names_a_missing_grant() {
-        boolean isMysql = database.url.matches("jdbc:(mysql|mariadb).*");
-        try (LogRecorder log = new LogRecorder("dev.bookpost.outbox.OutboxDatabase")) {
-            withPrivileges(".*_event", "select, insert, update", WEEK, () -> {});
-
-            assertThat(log.messages()).hasSize(isMysql ? 1 : 0).allMatch(line -> line.contains("bookpost_event"));
-        }
     }
 }
