@@ -148,8 +148,12 @@ public final class JdbcMailOutbox implements MailOutbox {
     @Override
     public UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException {
         UUID id = firstEnqueue.run(() -> writer.enqueue(connection, email));
-        runtime.onEnqueue(id, email.isScheduled());
+        onEnqueue(id, email);
         return id;
+    }
+
+    void onEnqueue(UUID id, OutgoingEmail email) {
+        runtime.onEnqueue(id, email.isDueAfter(clock.instant()));
     }
 
     @Override

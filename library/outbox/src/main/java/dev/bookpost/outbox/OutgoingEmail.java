@@ -350,8 +350,8 @@ public final class OutgoingEmail {
         return all;
     }
 
-    boolean isScheduled() {
-        return dueAt != null && dueAt.isAfter(Instant.now());
+    boolean isDueAfter(Instant time) {
+        return dueAt != null && dueAt.isAfter(time);
     }
 
     private Submission submission(Mailbox mailbox, MessageContent content, @Nullable UUID contentKey) {

@@ -28,7 +28,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -72,7 +71,7 @@ public final class MysqlOutboxStore implements OutboxStore {
 
     private final OwnTransactions transactions;
     private final Supplier<Origin> origin;
-    private final FreeEventsProbe events = new FreeEventsProbe(MysqlEvents.EVENTS.hasFree(), InstantSource.system());
+    private final FreeEventsProbe events = new FreeEventsProbe(MysqlEvents.EVENTS.hasFree(), System::nanoTime);
     private final ParkedGroups parkedGroups = new ParkedGroups();
 
     /** Uses the tables with this prefix in this database, or on H2 in this schema. */

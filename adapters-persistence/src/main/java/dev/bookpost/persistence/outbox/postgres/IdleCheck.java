@@ -8,7 +8,6 @@ import dev.bookpost.persistence.outbox.sql.Autocommit;
 import dev.bookpost.persistence.outbox.sql.FreeEventsProbe;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -42,7 +41,7 @@ final class IdleCheck {
 
     private final DataSource dataSource;
     private final Settings settings;
-    private final FreeEventsProbe events = new FreeEventsProbe(JooqEvents.EVENTS.hasFree(), InstantSource.system());
+    private final FreeEventsProbe events = new FreeEventsProbe(JooqEvents.EVENTS.hasFree(), System::nanoTime);
 
     /** Takes the settings that qualify the tables' names. */
     IdleCheck(DataSource dataSource, Settings qualifiedNames) {

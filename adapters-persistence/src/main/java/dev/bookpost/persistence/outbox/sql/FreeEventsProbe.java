@@ -2,9 +2,8 @@ package dev.bookpost.persistence.outbox.sql;
 
 import dev.bookpost.domain.outbox.store.Idleness;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jooq.Condition;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
@@ -20,18 +19,19 @@ public final class FreeEventsProbe {
     private static final Duration RETRY_AFTER = Duration.ofMinutes(1);
 
     private final Condition hasFreeEvents;
-    private final InstantSource clock;
-    private volatile Instant deniedAt = Instant.EPOCH;
+    private final LongSupplier nanoTime;
+    private volatile long retryAt;
 
-    public FreeEventsProbe(Condition hasFreeEvents, InstantSource clock) {
+    public FreeEventsProbe(Condition hasFreeEvents, LongSupplier nanoTime) {
         this.hasFreeEvents = hasFreeEvents;
-        this.clock = clock;
+        this.nanoTime = nanoTime;
+        retryAt = nanoTime.getAsLong();
     }
 
     /** Takes what runs the statement with a condition for free events, outside any transaction. */
     public Idleness check(Function<Condition, Idleness> statement) {
-        Instant now = clock.instant();
-        if (Duration.between(deniedAt, now).abs().compareTo(RETRY_AFTER) < 0) { // the clock may have been set back
+        long now = nanoTime.getAsLong();
+        if (now - retryAt < 0) {
             return statement.apply(DSL.falseCondition());
         }
         try {
@@ -42,7 +42,7 @@ public final class FreeEventsProbe {
             }
         }
         Idleness found = statement.apply(DSL.falseCondition());
-        deniedAt = now; // only now is it clear which table was refused
+        retryAt = now + RETRY_AFTER.toNanos(); // only now is it clear which table was refused
         return found;
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.store.Idleness;
 import java.sql.SQLException;
-import java.time.Instant;
+import java.time.Duration;
 import org.jooq.Condition;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
@@ -16,8 +16,8 @@ class FreeEventsProbeTest {
 
     private static final Condition HAS_FREE_EVENTS = DSL.trueCondition();
 
-    private Instant now = Instant.parse("2027-01-01T00:00:00Z");
-    private final FreeEventsProbe probe = new FreeEventsProbe(HAS_FREE_EVENTS, () -> now);
+    private Duration now = Duration.ZERO;
+    private final FreeEventsProbe probe = new FreeEventsProbe(HAS_FREE_EVENTS, () -> now.toNanos());
     private boolean isGranted;
     private int refusals;
 
