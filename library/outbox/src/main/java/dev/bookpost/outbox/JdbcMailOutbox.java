@@ -74,7 +74,7 @@ public final class JdbcMailOutbox implements MailOutbox {
     /** The operator that the action log shows for an application's own calls. */
     private static final String APPLICATION = "application@localhost.localdomain";
 
-    private final InstantSource clock;
+    final InstantSource clock;
     private final OutboxOptions options;
     final OutboxStore store;
     final OutboxDatabase.Opened database;
@@ -148,12 +148,8 @@ public final class JdbcMailOutbox implements MailOutbox {
     @Override
     public UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException {
         UUID id = firstEnqueue.run(() -> writer.enqueue(connection, email));
-        onEnqueue(id, email);
-        return id;
-    }
-
-    void onEnqueue(UUID id, OutgoingEmail email) {
         runtime.onEnqueue(id, email.isDueAfter(clock.instant()));
+        return id;
     }
 
     @Override

@@ -13,7 +13,8 @@ public record ProvisionalOutbox(JdbcMailOutbox outbox) {
     /** Stores the email with its key pending. The caller must {@linkplain ProvisionalEmails#postpone postpone} it before it commits. */
     public ProvisionalMessage enqueue(Connection connection, OutgoingEmail email) throws SQLException {
         ProvisionalMessage message = outbox.firstEnqueue.run(() -> outbox.writer.enqueueProvisional(connection, email));
-        message.ids().forEach(id -> outbox.onEnqueue(id, email));
+        boolean isScheduled = email.isDueAfter(outbox.clock.instant());
+        message.ids().forEach(id -> outbox.runtime.onEnqueue(id, isScheduled));
         return message;
     }
 
