@@ -53,22 +53,10 @@ class NextTermTest extends ClockFixture {
     @ParameterizedTest
     @ValueSource(strings = {"en", "ko"})
     void an_exported_pass_is_imported_for_the_same_class(String language) {
-        OWNER.send("PATCH", "/api/members/" + DESK.member().id(), "{'locale': '" + language + "'}")
-                .expect(200);
         Person cleo = withPassFor("Cleo", next, "");
-        String csv = Client.send(OWNER.request("/api/members/export").header("Accept-Language", language))
-                .expect(200)
-                .response()
-                .body();
-        OWNER.send("PATCH", "/api/members/" + DESK.member().id(), "{'locale': 'en'}")
-                .expect(200);
+        String csv = exportIn(language);
         assertThat(csv).contains("2027-03-17");
-        STUDIO.db.execute(
-                "delete from member_pass where member_id = ?", cleo.member().id());
-        Client.send(OWNER.request("/api/members/import")
-                        .header("Content-Type", "text/csv")
-                        .POST(BodyPublishers.ofString(csv)))
-                .expect(200);
+        replacePassByImport(cleo, csv);
         assertThat(validFor(cleo)).containsExactly(next.toString());
     }
 
@@ -120,6 +108,15 @@ class NextTermTest extends ClockFixture {
         UUID twin = yoga("'" + day + "': '18:00-19:00'");
         edit(twin, "'firstDay': '2027-03-17'");
         Person cleo = withPassFor("Cleo", twin, "");
+        String csv = exportIn(language);
+
+        replacePassByImport(cleo, csv);
+
+        assertThat(validFor(cleo)).containsExactly(twin.toString());
+        assertThat(csv).contains(told);
+    }
+
+    private static String exportIn(String language) {
         OWNER.send("PATCH", "/api/members/" + DESK.member().id(), "{'locale': '" + language + "'}")
                 .expect(200);
         String csv = Client.send(OWNER.request("/api/members/export").header("Accept-Language", language))
@@ -128,15 +125,15 @@ class NextTermTest extends ClockFixture {
                 .body();
         OWNER.send("PATCH", "/api/members/" + DESK.member().id(), "{'locale': 'en'}")
                 .expect(200);
-        STUDIO.db.execute(
-                "delete from member_pass where member_id = ?", cleo.member().id());
+        return csv;
+    }
 
+    private static void replacePassByImport(Person person, String csv) {
+        STUDIO.db.execute(
+                "delete from member_pass where member_id = ?", person.member().id());
         Client.send(OWNER.request("/api/members/import")
                         .header("Content-Type", "text/csv")
                         .POST(BodyPublishers.ofString(csv)))
                 .expect(200);
-
-        assertThat(validFor(cleo)).containsExactly(twin.toString());
-        assertThat(csv).contains(told);
     }
 }
