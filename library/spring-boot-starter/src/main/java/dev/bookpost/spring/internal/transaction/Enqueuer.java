@@ -254,13 +254,15 @@ public final class Enqueuer {
     /**
      * In a callback, the transaction of a manager that is not a bean may have ended, or be a new or an outer one. Committing its connection
      * could include the application's work, and leaving it could lose the email. So the email commits by itself, and waits for the outcome.
+     * Beside another data source's transaction, or a bean's rollback, the callback is probably theirs, and the email joins ours.
      */
     private boolean mayHaveEnded() {
         return TransactionStates.of(dataSource) == TransactionStates.State.UNKNOWN
                 && TransactionStates.isTransactionOpen()
                 && threadConnection.isManaged()
-                && TransactionStates.isInCallback()
-                && !mayHaveOuterWrites();
+                && !threadConnection.isNested()
+                && TransactionStates.rollbacksUnderWay() == 0
+                && TransactionStates.isInCallback();
     }
 
     /** Hibernate turns auto-commit back on before Spring runs its afterCommit callbacks. */

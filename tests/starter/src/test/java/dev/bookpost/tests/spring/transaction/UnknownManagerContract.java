@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.spring.internal.transaction.TransactionStates;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.outbox.FakeGateway;
@@ -23,8 +24,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -142,6 +145,36 @@ public abstract class UnknownManagerContract extends StoreFixture {
 
         assertThat(Jdbc.count(database.pool, "shop_order")).isZero();
         assertOneEmailIsSent();
+    }
+
+    private static TransactionTemplate asBean(PlatformTransactionManager manager) {
+        new TransactionStates().postProcessBeforeInitialization(manager, "manager");
+        return new TransactionTemplate(manager);
+    }
+
+    @Test
+    void an_email_from_the_listener_of_a_beans_rollback_commits_with_the_outer_transaction() {
+        TransactionTemplate inner =
+                asBean(new JtaTransactionManager(((JtaTransactionManager) jta.manager).getTransactionManager()));
+
+        unknown()
+                .executeWithoutResult(unused -> inner.executeWithoutResult(status -> {
+                    inListener(() -> joining(this::send));
+                    status.setRollbackOnly();
+                }));
+
+        assertThat(outbox.sendDue()).isOne();
+    }
+
+    @Test
+    void a_transaction_in_the_listener_of_another_data_source_stores_no_email_if_it_rolls_back() {
+        asBean(new DataSourceTransactionManager(database.pool))
+                .executeWithoutResult(unused -> inListener(() -> unknown().executeWithoutResult(status -> {
+                    send();
+                    status.setRollbackOnly();
+                })));
+
+        assertThat(database.emailsTo(ANN)).isZero();
     }
 
     @Test
