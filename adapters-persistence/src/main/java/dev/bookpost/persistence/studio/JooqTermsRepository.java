@@ -49,7 +49,8 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
     private static BookingTerms toTerms(ResultRow row) {
         return new BookingTerms(
                 row.getOrNull(BOOKING_TERMS.FREE_CANCEL_HOURS),
-                Stream.of(Mark.values()).filter(mark -> row.get(column(mark))).collect(Collectors.toSet()));
+                Stream.of(Mark.values()).filter(mark -> row.get(column(mark))).collect(Collectors.toSet()),
+                row.get(BOOKING_TERMS.MOVED_AFTER_SEQ));
     }
 
     @Override
@@ -158,6 +159,19 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
                 .onConflict(CLOSURE_CHECK.ONLY_ROW)
                 .doUpdate()
                 .set(CLOSURE_CHECK.CHECKED_AT, now)
+                .execute();
+    }
+
+    /** Adding 0 keeps the planner from walking through the whole history in the order of seq. */
+    @Override
+    public void recordMove(UUID bookingId) {
+        db.insertInto(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID, BOOKING_TERMS.MOVED_AFTER_SEQ)
+                .select(DSL.select(DSL.val(bookingId), DSL.coalesce(DSL.max(EMAIL_HISTORY.SEQ.plus(0)), 0L))
+                        .from(EMAIL_HISTORY)
+                        .where(EMAIL_HISTORY.REFERENCE.eq(bookingId)))
+                .onConflict(BOOKING_TERMS.BOOKING_ID)
+                .doUpdate()
+                .setNonKeyToExcluded()
                 .execute();
     }
 

@@ -5,8 +5,6 @@ import dev.bookpost.application.studio.emails.BookingEmails;
 import dev.bookpost.application.studio.lifecycle.BookingEvent;
 import dev.bookpost.application.studio.lifecycle.BookingListener;
 import dev.bookpost.application.studio.lifecycle.BookingLocks;
-import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.contents.NewMail;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
@@ -23,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** A reminder waits in the outbox from the moment in which its booking is confirmed. */
@@ -35,15 +32,16 @@ public record Reminders(Clock clock) implements BookingListener {
         if (!(event instanceof BookingEvent.Created)) {
             locks.tx().outbox().withdraw(BookingMails.REMINDER, booking.id());
         }
-        if (event instanceof BookingEvent.Moved) {
-            locks.facts().unmark(booking.id(), Mark.REMINDER_DISCARDED);
-        }
         if (booking.state().status() == Status.CONFIRMED) {
             Resource resource = locks.resource(booking.resourceId());
             Member member = locks.member(booking.memberId());
             if (isWanted(booking, resource, member) && isDueLater(booking, resource)) {
                 enqueue(locks.facts(), booking, resource, member);
             }
+        }
+        if (event instanceof BookingEvent.Moved) {
+            locks.facts().unmark(booking.id(), Mark.REMINDER_DISCARDED);
+            locks.tx().terms().recordMove(booking.id());
         }
     }
 
@@ -95,19 +93,9 @@ public record Reminders(Clock clock) implements BookingListener {
             return;
         }
         boolean wasWaiting = tx.outbox().withdrawWaiting(BookingMails.REMINDER, bookingId) > 0;
-        if (wasWaiting || isDueLater(booking, resource) && !needsNoOther(tx, bookingId)) {
+        if (wasWaiting || isDueLater(booking, resource) && !ReminderHistory.read(tx, bookingId).needsNoOther()) {
             enqueue(new BookingFacts(tx), booking, resource, lockedMember);
         }
-    }
-
-    /** Whether a reminder is in flight, was sent since the booking last changed, or was discarded. */
-    private static boolean needsNoOther(Transaction tx, UUID bookingId) {
-        List<TrackedMail> emails = tx.outbox().about(List.of(bookingId));
-        Predicate<TrackedMail> isReminder = mail -> mail.kind().equals(BookingMails.REMINDER);
-        return DiscardedReminders.includes(tx, bookingId, emails)
-                || emails.reversed().stream()
-                        .takeWhile(isReminder)
-                        .anyMatch(mail -> mail.state() == MailState.SENT || mail.finishedAt() == null);
     }
 
     private static boolean isWanted(Booking booking, Resource resource, Member member) {

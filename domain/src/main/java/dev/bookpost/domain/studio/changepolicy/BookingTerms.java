@@ -8,10 +8,11 @@ import org.jspecify.annotations.Nullable;
  * What has happened to a booking that affects what a change costs, or how it is explained.
  *
  * @param freeCancelHours the most lenient deadline that the booking has had, or null if that is the current one
+ * @param movedAfterSeq the position of the last of its emails that had ended when it was last moved, or 0
  */
 @NullMarked
-public record BookingTerms(@Nullable Integer freeCancelHours, Set<Mark> marks) {
-    public static final BookingTerms NONE = new BookingTerms(null, Set.of());
+public record BookingTerms(@Nullable Integer freeCancelHours, Set<Mark> marks, long movedAfterSeq) {
+    public static final BookingTerms NONE = new BookingTerms(null, Set.of(), 0);
 
     /** Something that the booking's state does not show. */
     public enum Mark {

@@ -34,6 +34,9 @@ public interface TermsRepository {
     /** Returns the upcoming bookings that have a discarded reminder in the email history, but not {@link Mark#REMINDER_DISCARDED}. */
     List<UUID> withUnmarkedDiscard(Instant now);
 
+    /** Sets {@link BookingTerms#movedAfterSeq}. Call it after the old reminder has been withdrawn. */
+    void recordMove(UUID bookingId);
+
     /** Records the confirmed time that a member gave up by asking to move the booking. */
     void recordReleased(UUID bookingId, Instant start);
 

@@ -62,10 +62,10 @@ class RoundTripsTest {
     }
 
     @Test
-    void a_move_takes_at_most_22() {
+    void a_move_takes_at_most_23() {
         String path = "/api/bookings/" + book(ann, yoga, FRIDAY) + "/reschedule";
         assertAtMost(
-                22,
+                23,
                 () -> ann.client()
                         .post(path, TestStudio.times(FRIDAY + WEEK, FRIDAY + WEEK + 1))
                         .expect(200));

@@ -80,6 +80,27 @@ class DiscardedRemindersTest extends ClockFixture {
         assertThat(email(ann, "booking-reminder")).contains("16 March");
     }
 
+    /** With two dates, she gets one summary of the move, which is filed under her earlier date. */
+    @ParameterizedTest
+    @ValueSource(strings = {"DISCARDED", "SENT"})
+    void a_reminder_of_the_old_time_does_not_count_after_the_class_has_moved(String state) {
+        STUDIO.db.execute(
+                "update email_history set state = ?, reason = case when ? then reason end where reference = ?::uuid",
+                state,
+                state.equals("DISCARDED"),
+                booking);
+        STUDIO.db.execute("delete from email_outbox where kind = 'booking-confirmed'"); // leaves it as her last email
+        book(ann, yoga, TUESDAY - WEEK);
+        edit(yoga, "'reminderLead': 'PT0S', 'hours': {'tue': '19:00-20:00'}");
+        DESK.submit("/studio/resources/" + yoga + "/moves", "move.TUESDAY+18:00=TUESDAY 19:00");
+        assertThat(emails(ann)).endsWith("class-moved");
+
+        new DiscardedReminders(STUDIO.transactions, CLOCK).markAll();
+        edit(yoga, "'reminderLead': 'PT24H'");
+
+        assertThat(emails(ann)).endsWith("class-moved", "booking-reminder", "booking-reminder");
+    }
+
     /** The service runs the job every hour. */
     private static void expireHistory() {
         new DiscardedReminders(STUDIO.transactions, CLOCK).markAll();
