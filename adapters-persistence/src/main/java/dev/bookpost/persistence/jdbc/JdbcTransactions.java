@@ -10,10 +10,8 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.Configuration;
 import org.jooq.DSLContext;
-import org.jooq.SQLDialect;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
-import org.jooq.impl.DefaultConfiguration;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,25 +22,31 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class JdbcTransactions {
 
-    private static final Configuration POSTGRES = new DefaultConfiguration().set(SQLDialect.POSTGRES);
+    private static final Configuration UNQUALIFIED = QualifiedNames.in(null);
     private static final Set<String> DEADLOCK_OR_CONFLICT = Set.of("40P01", "40001");
     private static final int MAX_ATTEMPTS = 5;
     private static final int NETWORK_TIMEOUT_MILLIS = 30_000;
 
     private final DataSource dataSource;
+    private final Configuration names;
     private final List<String> settings = new ArrayList<>();
 
     /** Looks up tables and functions in the given schema, or on the data source's search path if it is null. */
     public JdbcTransactions(DataSource dataSource, @Nullable String schema) {
+        this(UNQUALIFIED, dataSource);
+        if (schema != null) {
+            settings.add("set local search_path = " + names.dsl().render(DSL.quotedName(schema)));
+        }
+    }
+
+    private JdbcTransactions(Configuration names, DataSource dataSource) {
+        this.names = names;
         this.dataSource = dataSource;
         // Code that takes a lock and then reads must see what the previous holder committed.
         settings.add("set transaction isolation level read committed");
         // A frozen process must not keep its locks.
         settings.add("set local idle_in_transaction_session_timeout = '10s'");
         settings.add("set local lock_timeout = '10s'");
-        if (schema != null) {
-            settings.add("set local search_path = " + POSTGRES.dsl().render(DSL.quotedName(schema)));
-        }
     }
 
     /**
@@ -59,9 +63,11 @@ public final class JdbcTransactions {
      * Returns transactions for claiming and settling, where planning each query would take a quarter of the database's
      * time. Plans are cached, and forced onto indexes so that they suit a table of any size. Every query must be written
      * so that the planner picks the right index even for an empty table; QueryPlansTest checks this.
+     *
+     * <p>They keep the search path and use {@link QualifiedNames}, so plain SQL must name the schema itself.
      */
     public static JdbcTransactions forDispatcher(DataSource dataSource, @Nullable String schema) {
-        JdbcTransactions transactions = new JdbcTransactions(dataSource, schema);
+        JdbcTransactions transactions = new JdbcTransactions(QualifiedNames.in(schema), dataSource);
         transactions.settings.add("set local plan_cache_mode = force_generic_plan");
         transactions.settings.add("set local enable_seqscan = off");
         transactions.settings.add("set local enable_bitmapscan = off");
@@ -93,7 +99,7 @@ public final class JdbcTransactions {
             return OwnConnections.call(dataSource, connection -> {
                 try (OpenTransaction transaction = new OpenTransaction(connection)) {
                     TransactionConnection provider = new TransactionConnection(connection);
-                    Configuration configuration = POSTGRES.derive(provider).set(new TransactionSettings(settings));
+                    Configuration configuration = names.derive(provider).set(new TransactionSettings(settings));
                     R result = work.apply(configuration.dsl());
                     provider.sendDeferred();
                     transaction.commit();

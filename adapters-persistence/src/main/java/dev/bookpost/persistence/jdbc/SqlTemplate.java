@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -60,6 +61,7 @@ public final class SqlTemplate {
 
     private final Query query;
     private final Rendered rendered;
+    private final Map<String, Rendered> renderedBySchema = new ConcurrentHashMap<>();
     private final Map<Field<?>, Integer> columns = new HashMap<>();
 
     public SqlTemplate(Query query) {
@@ -104,6 +106,15 @@ public final class SqlTemplate {
         return new Rendered(sql, parameters);
     }
 
+    private Rendered renderedFor(DSLContext db) {
+        String schema = QualifiedNames.schemaOf(db);
+        if (schema != null) {
+            return renderedBySchema.computeIfAbsent(schema, _ -> render(query, db));
+        }
+        // An application that brings its own context may have mapped our tables to other names.
+        return db.settings().getRenderMapping() == null ? rendered : render(query, db);
+    }
+
     /** Begins a call in the transaction of this context. */
     public Call on(DSLContext db) {
         return new Call(db);
@@ -135,8 +146,7 @@ public final class SqlTemplate {
 
         private Call(DSLContext db) {
             this.db = db;
-            // An application that brings its own context may have mapped our tables to other names.
-            current = db.settings().getRenderMapping() == null ? rendered : render(query, db);
+            current = renderedFor(db);
         }
 
         /** Says what {@link SqlTemplate#fetchTogether} does with each row. The handler must not keep the row. */

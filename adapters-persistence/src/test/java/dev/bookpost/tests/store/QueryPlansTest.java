@@ -1,8 +1,11 @@
 package dev.bookpost.tests.store;
 
+import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.INTEGER;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
@@ -13,9 +16,11 @@ import dev.bookpost.domain.studio.Transactions;
 import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.time.Slot;
+import dev.bookpost.persistence.jdbc.QualifiedNames;
 import dev.bookpost.persistence.outbox.postgres.JooqOperatorRepository;
 import dev.bookpost.persistence.outbox.postgres.JooqOutboxRepository;
 import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
+import dev.bookpost.persistence.outbox.postgres.PostgresWriteCheck;
 import dev.bookpost.persistence.studio.Database;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.jdbc.Sql;
@@ -35,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts what PostgreSQL reads when its statistics describe an idle outbox. */
 @Tag("slow")
@@ -106,6 +112,26 @@ class QueryPlansTest {
                 .map(email -> email.with(RULES.onOutcome(email, sent, false)))
                 .toList());
         return emails;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bookpost", "Mail ? \"Room\": 100%"})
+    void claiming_and_settling_keep_the_prepared_statements_of_a_shared_connection(String schema) {
+        Migrator.migrateOutbox(pool, schema);
+        PostgresWriteCheck.run(pool, schema);
+        database.execute(ADD_EMAILS.replace("email_outbox", QualifiedNames.of(schema, "email_outbox")));
+        OutboxTransactions inSchema = new JooqOutboxStore(pool, schema);
+        DSLContext application = DSL.using(pool, SQLDialect.POSTGRES);
+
+        for (int batch = 0; batch < 20; batch++) {
+            application.fetch("select name from member");
+            assertThat(inSchema.call(QueryPlansTest::claimAndSettle)).hasSize(20);
+        }
+
+        String uses = "select generic_plans from pg_prepared_statements where statement = 'select name from member'";
+        assertThat(application.resultQuery(uses).fetch(0, Integer.class))
+                .singleElement(as(INTEGER))
+                .isGreaterThan(10);
     }
 
     @Test

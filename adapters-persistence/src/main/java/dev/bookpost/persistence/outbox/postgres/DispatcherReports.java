@@ -19,6 +19,7 @@ import dev.bookpost.domain.outbox.health.DeliveryFigures;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.health.Heartbeat;
 import dev.bookpost.domain.outbox.health.HeartbeatReply;
+import dev.bookpost.persistence.jdbc.QualifiedNames;
 import dev.bookpost.persistence.outbox.sql.Heartbeats;
 import dev.bookpost.persistence.outbox.sql.StoreConventions;
 import java.util.List;
@@ -62,6 +63,7 @@ final class DispatcherReports {
 
     static HeartbeatReply write(DSLContext db, UUID dispatcher, DispatcherReport report) {
         Condition isUnchanged = STATE.eq(report.state().name());
+        String table = QualifiedNames.of(QualifiedNames.schemaOf(db), OUTBOX_DISPATCHER.getName());
         db.insertInto(OUTBOX_DISPATCHER)
                 .set(OUTBOX_DISPATCHER.ID, dispatcher)
                 .set(OUTBOX_DISPATCHER.RELAY_STATE, report.state().name())
@@ -72,7 +74,7 @@ final class DispatcherReports {
                 .set(OUTBOX_DISPATCHER.WRITTEN_AT, currentInstant())
                 .set(
                         OUTBOX_DISPATCHER.TABLE_OID,
-                        DSL.field("cast(to_regclass('outbox_dispatcher') as bigint)", Long.class))
+                        DSL.field("cast(to_regclass({0}) as bigint)", Long.class, DSL.inline(table)))
                 .set(OUTBOX_DISPATCHER.ORIGIN, report.claimant().origin().id())
                 .set(OUTBOX_DISPATCHER.IS_CONSUMER, report.claimant().isConsumer())
                 .onConflict(OUTBOX_DISPATCHER.ID)

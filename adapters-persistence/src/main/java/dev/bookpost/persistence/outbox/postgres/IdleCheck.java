@@ -12,12 +12,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.Condition;
+import org.jooq.Configuration;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record2;
 import org.jooq.Records;
-import org.jooq.SQLDialect;
-import org.jooq.conf.Settings;
 import org.jooq.conf.SettingsTools;
 import org.jooq.conf.StatementType;
 import org.jooq.impl.DSL;
@@ -40,16 +39,15 @@ final class IdleCheck {
     private static final Field<Boolean> IS_IDLE = query();
 
     private final DataSource dataSource;
-    private final Settings settings;
+    private final Configuration configuration;
     private final FreeEventsProbe events = new FreeEventsProbe(JooqEvents.EVENTS.hasFree(), System::nanoTime);
 
-    /** Takes the settings that qualify the tables' names. */
-    IdleCheck(DataSource dataSource, Settings qualifiedNames) {
+    IdleCheck(DataSource dataSource, Configuration qualifiedNames) {
         this.dataSource = dataSource;
         // Not prepared, because a plan that was cached while the table was empty would scan all of it.
-        settings = SettingsTools.clone(qualifiedNames)
+        configuration = qualifiedNames.derive(SettingsTools.clone(qualifiedNames.settings())
                 .withStatementType(StatementType.STATIC_STATEMENT)
-                .withQueryTimeout(TIMEOUT_SECONDS);
+                .withQueryTimeout(TIMEOUT_SECONDS));
     }
 
     Idleness check() {
@@ -74,7 +72,7 @@ final class IdleCheck {
     /** Runs the statements of an idle outbox, each of which commits by itself. */
     private <T> T withoutTransaction(Function<DSLContext, T> work) {
         return Autocommit.call(
-                dataSource, connection -> work.apply(DSL.using(connection, SQLDialect.POSTGRES, settings)));
+                dataSource, connection -> work.apply(configuration.derive(connection).dsl()));
     }
 
     static Optional<Duration> timeUntilNextDue(DSLContext db) {

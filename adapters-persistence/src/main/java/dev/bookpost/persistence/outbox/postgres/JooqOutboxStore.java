@@ -23,6 +23,7 @@ import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.persistence.jdbc.CallerSavepoint;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import dev.bookpost.persistence.jdbc.QualifiedNames;
 import dev.bookpost.persistence.jdbc.SessionProbe;
 import dev.bookpost.persistence.outbox.sql.FloodQueries;
 import dev.bookpost.persistence.outbox.sql.JooqCaptures;
@@ -41,11 +42,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jooq.Condition;
+import org.jooq.Configuration;
 import org.jooq.DSLContext;
-import org.jooq.SQLDialect;
-import org.jooq.conf.MappedSchema;
-import org.jooq.conf.RenderMapping;
-import org.jooq.conf.Settings;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -85,7 +83,7 @@ public final class JooqOutboxStore implements OutboxStore {
 
     private final JdbcTransactions transactions;
     private final JdbcTransactions dispatcherTransactions;
-    private final Settings qualifiedNames;
+    private final Configuration qualifiedNames;
     private final MessageInserts inserts;
     private final IdleCheck idleCheck;
     private final Supplier<Origin> origin;
@@ -102,12 +100,7 @@ public final class JooqOutboxStore implements OutboxStore {
         this.origin = origin;
         transactions = JdbcTransactions.withCustomPlans(dataSource, schema);
         dispatcherTransactions = JdbcTransactions.forDispatcher(dataSource, schema);
-        // On the caller's connection, names are qualified, because even SET LOCAL would affect the caller's own SQL.
-        qualifiedNames = new Settings();
-        if (schema != null) {
-            qualifiedNames.setRenderMapping(new RenderMapping()
-                    .withSchemata(new MappedSchema().withInput("").withOutput(schema)));
-        }
+        qualifiedNames = QualifiedNames.in(schema);
         inserts = new MessageInserts(schema, origin);
         idleCheck = new IdleCheck(dataSource, qualifiedNames);
     }
@@ -234,7 +227,7 @@ public final class JooqOutboxStore implements OutboxStore {
                 savepoint.setNow();
             }
             try {
-                return work.apply(DSL.using(connection, SQLDialect.POSTGRES, qualifiedNames));
+                return work.apply(qualifiedNames.derive(connection).dsl());
             } catch (DataAccessException e) {
                 throw new SQLException(failure, e.sqlState(), e);
             }

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.contents.NewMessage;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.persistence.jdbc.CallerSavepoint;
+import dev.bookpost.persistence.jdbc.QualifiedNames;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,9 +21,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jooq.DSLContext;
-import org.jooq.SQLDialect;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +36,10 @@ final class MessageInserts {
     /** Names are qualified, because even SET LOCAL would affect the caller's own SQL. */
     MessageInserts(@Nullable String schema, Supplier<Origin> origin) {
         tracked = new TrackedInserts(schema, origin);
-        DSLContext sql = DSL.using(SQLDialect.POSTGRES);
-        store = "select " + sql.render(DSL.quotedName(schema, "outbox_store"))
+        store = "select " + QualifiedNames.of(schema, "outbox_store")
                 + "(?, ?::jsonb, ?, ?, ?, ?, ?, ?, ?, ?, ?::uuid)";
-        share = "select " + sql.render(DSL.quotedName(schema, "outbox_share")) + "(?, ?::jsonb)";
-        keepSubject = "update " + sql.render(DSL.quotedName(schema, "email_outbox"))
+        share = "select " + QualifiedNames.of(schema, "outbox_share") + "(?, ?::jsonb)";
+        keepSubject = "update " + QualifiedNames.of(schema, "email_outbox")
                 + " set subject = ? where id = any (?::uuid[]) and subject is null and enqueued_at = now()";
     }
 

@@ -147,7 +147,7 @@ final class ParkedGroups {
                 .fields("group_key")
                 .as(DSL.select(firstGroup(DSL.noCondition()))
                         .unionAll(DSL.select(firstGroup(EMAIL_OUTBOX.GROUP_KEY.gt(GROUP)))
-                                .from(DSL.table(DSL.name("parked")))
+                                .from("parked") // as plain SQL, or it would get a schema
                                 .where(GROUP.isNotNull())));
         return new SqlTemplate(
                 SqlTemplate.SQL.withRecursive(parked).select(GROUP).from(parked).where(GROUP.isNotNull()));

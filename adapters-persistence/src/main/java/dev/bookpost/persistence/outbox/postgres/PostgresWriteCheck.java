@@ -1,6 +1,7 @@
 package dev.bookpost.persistence.outbox.postgres;
 
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import dev.bookpost.persistence.jdbc.QualifiedNames;
 import dev.bookpost.persistence.outbox.sql.Autocommit;
 import dev.bookpost.persistence.outbox.sql.SqlFirewall;
 import java.sql.Connection;
@@ -28,7 +29,7 @@ public final class PostgresWriteCheck {
     /** It is written like the statements that claim and finish emails, but matches none. */
     private static final String LIKE_THE_DISPATCHER = """
             with finished as (
-                delete from email_outbox where id in (select id from email_outbox where id is null for update skip locked)
+                delete from %1$s where id in (select id from %1$s where id is null for update skip locked)
                 returning email_outbox.id)
             select count(*) from finished""";
 
@@ -51,7 +52,7 @@ public final class PostgresWriteCheck {
                                     connection,
                                     "set local lock_timeout = '100ms'",
                                     "savepoint bookpost_check",
-                                    LIKE_THE_DISPATCHER);
+                                    LIKE_THE_DISPATCHER.formatted(QualifiedNames.of(schema, "email_outbox")));
                 }
                 return privileges;
             });

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.contents.StoredCodes;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.persistence.jdbc.CallerSavepoint;
+import dev.bookpost.persistence.jdbc.QualifiedNames;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,8 +18,6 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jooq.SQLDialect;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +35,7 @@ final class TrackedInserts {
 
     TrackedInserts(@Nullable String schema, Supplier<Origin> origin) {
         this.origin = origin;
-        UnaryOperator<String> table = name -> DSL.using(SQLDialect.POSTGRES).render(DSL.quotedName(schema, name));
+        UnaryOperator<String> table = name -> QualifiedNames.of(schema, name);
         insert = """
                 insert into %s (recipient, payload, kind, reference_text, group_key, due_at, next_attempt_at, expires_at,
                                 bulk, version, content_id, id, reference, tracking_id, origin, locale)

@@ -41,7 +41,7 @@ public final class StoreUnderTest implements AutoCloseable {
     public final String url;
     public final HikariDataSource pool;
     public final OutboxStore store;
-    private final boolean isPostgres;
+    final boolean isPostgres;
 
     public StoreUnderTest(String url) {
         this(Jdbc.pool(url, 10));

@@ -47,10 +47,7 @@ abstract class LongGroupContract extends ParkingContract {
         database.truncateEmails();
         database.addGroup(GROUP, emails);
         database.setOrigin(new Origin("other"));
-        IntStream.range(0, 30).forEach(number -> commit(welcome(ANN)));
-        database.vacuum();
-        OutboxStore store = database.reopen();
-        return IntStream.range(0, 5).mapToLong(claim -> sendFive(store)).min().orElseThrow();
+        return readsForOtherEmails(database.reopen());
     }
 
     private void assertReadsDoNotGrow(boolean behindScheduled, int size) {
@@ -58,7 +55,8 @@ abstract class LongGroupContract extends ParkingContract {
         long besideLong = readsBesideGroup(behindScheduled, size);
 
         System.out.printf("Reads for a claim: %d beside a group of 20, %d beside %d%n", besideShort, besideLong, size);
-        assertThat(besideLong).isLessThan(2 * besideShort);
+        // PostgreSQL counts pages, and each lookup reads three instead of one once the indexes have grown.
+        assertThat(besideLong).isLessThan((database.isPostgres ? 3 : 2) * besideShort);
     }
 
     private long readsBesideGroup(boolean behindScheduled, int size) {
@@ -69,10 +67,14 @@ abstract class LongGroupContract extends ParkingContract {
         database.addGroup(GROUP, size);
         OutboxStore store = database.reopen();
         park(store);
-        IntStream.range(0, 30).forEach(number -> commit(welcome(ANN)));
+        return readsForOtherEmails(store);
+    }
+
+    private long readsForOtherEmails(OutboxStore store) {
+        IntStream.range(0, 55).forEach(number -> commit(welcome(ANN)));
         database.vacuum();
-        // The least, because a claim on a new connection also reads to plan its queries.
-        return IntStream.range(0, 5).mapToLong(claim -> sendFive(store)).min().orElseThrow();
+        // The least, because claims also read to plan their queries, until the driver prepares those at their fifth use.
+        return IntStream.range(0, 10).mapToLong(claim -> sendFive(store)).min().orElseThrow();
     }
 
     /** Returns what the claim has read. */
