@@ -129,8 +129,7 @@ class FailureTableTest {
                             case AT_ONCE -> "At once";
                             case IF_IT_LASTS ->
                                 kind == FailureKind.LOST_REPLY
-                                        ? "New emails do at once, for 15 seconds, or longer if it happens again."
-                                                + " The one without a reply is [uncertain](#uncertain-emails)"
+                                        ? "At once, except for [the email that got no reply](#uncertain-emails)"
                                         : "Once that has lasted 30 seconds, which usually means at their first retry";
                             case NEVER -> "Never";
                         });
