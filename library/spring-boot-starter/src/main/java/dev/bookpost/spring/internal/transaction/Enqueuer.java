@@ -254,15 +254,19 @@ public final class Enqueuer {
     /**
      * In a callback, the transaction of a manager that is not a bean may have ended, or be a new or an outer one. Committing its connection
      * could include the application's work, and leaving it could lose the email. So the email commits by itself, and waits for the outcome.
-     * Beside another data source's transaction, or a bean's rollback, the callback is probably theirs, and the email joins ours.
+     * Beside another data source's transaction, or a bean's rollback, the callback is probably theirs, and the email joins ours. But in
+     * their afterCommit(), joining would end with a commit of ours.
      */
     private boolean mayHaveEnded() {
         return TransactionStates.of(dataSource) == TransactionStates.State.UNKNOWN
                 && TransactionStates.isTransactionOpen()
                 && threadConnection.isManaged()
-                && !threadConnection.isNested()
-                && TransactionStates.rollbacksUnderWay() == 0
-                && TransactionStates.isInCallback();
+                && switch (TransactionStates.currentCallback()) {
+                    case NONE -> false;
+                    case AFTER_COMMIT ->
+                        !threadConnection.isNested() || (TransactionStates.isInnermostKnown() && !mayHaveOuterWrites());
+                    case AFTER_COMPLETION -> !threadConnection.isNested() && TransactionStates.rollbacksUnderWay() == 0;
+                };
     }
 
     /** Hibernate turns auto-commit back on before Spring runs its afterCommit callbacks. */

@@ -40,6 +40,14 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
         UNKNOWN
     }
 
+    enum Callback {
+        NONE,
+        /** A hand-written {@code afterCommit()}. */
+        AFTER_COMMIT,
+        /** This includes the listeners of every phase that follows a transaction, even {@code AFTER_COMMIT}. */
+        AFTER_COMPLETION
+    }
+
     private static final ThreadLocal<Map<Object, State>> BY_HOLDER = ThreadLocal.withInitial(WeakHashMap::new);
 
     /** The commits and rollbacks that this thread is in, innermost first. */
@@ -59,12 +67,17 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
                 && TransactionSynchronizationManager.isSynchronizationActive();
     }
 
-    /** Whether this thread is in a callback of a finished transaction, such as an {@code AFTER_COMMIT} listener. It knows every manager. */
-    static boolean isInCallback() {
+    /** Returns the innermost callback of a finished transaction that this thread is in. It knows every manager. */
+    static Callback currentCallback() {
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(
-                        frame -> frame.getClassName().equals(TransactionSynchronizationUtils.class.getName())
-                                && frame.getMethodName().startsWith("invokeAfter")));
+                .walk(frames -> frames.filter(
+                                frame -> frame.getClassName().equals(TransactionSynchronizationUtils.class.getName())
+                                        && frame.getMethodName().startsWith("invokeAfter"))
+                        .findFirst())
+                .map(frame -> frame.getMethodName().equals("invokeAfterCommit")
+                        ? Callback.AFTER_COMMIT
+                        : Callback.AFTER_COMPLETION)
+                .orElse(Callback.NONE);
     }
 
     /** Whether this thread has a finished transaction, and none that is known to be open. */
@@ -73,6 +86,11 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
                 .map(holder -> BY_HOLDER.get().getOrDefault(holder, State.UNKNOWN))
                 .toList();
         return states.contains(State.ENDED) && !states.contains(State.OPEN);
+    }
+
+    /** Whether the innermost transaction is a JDBC one whose manager is a bean. */
+    static boolean isInnermostKnown() {
+        return TransactionSynchronizationManager.getSynchronizations().stream().anyMatch(End.class::isInstance);
     }
 
     /** Returns the connections on this thread, except those of a transaction around the innermost one. */

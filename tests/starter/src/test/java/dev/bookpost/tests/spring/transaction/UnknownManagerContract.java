@@ -147,6 +147,51 @@ public abstract class UnknownManagerContract extends StoreFixture {
         assertOneEmailIsSent();
     }
 
+    @Test
+    void nor_does_after_commit_of_another_data_source() {
+        unknown().executeWithoutResult(outer -> {
+            asBean(new DataSourceTransactionManager(database.pool))
+                    .executeWithoutResult(unused -> afterCommit(() -> {
+                        send();
+                        insertOrder();
+                    }));
+            outer.setRollbackOnly();
+        });
+
+        assertThat(Jdbc.count(database.pool, "shop_order")).isZero();
+        assertOneEmailIsSent();
+    }
+
+    @Test
+    void nor_does_after_commit_in_the_listener_of_a_beans_rollback() {
+        unknown().executeWithoutResult(outer -> {
+            insertOrder();
+            jtaBean().executeWithoutResult(status -> {
+                inListener(() -> jtaBean().executeWithoutResult(unused -> afterCommit(this::send)));
+                status.setRollbackOnly();
+            });
+            outer.setRollbackOnly();
+        });
+
+        assertThat(Jdbc.count(database.pool, "shop_order")).isZero();
+        assertOneEmailIsSent();
+    }
+
+    @Test
+    void a_transaction_in_after_commit_of_another_data_source_stores_no_email_if_it_rolls_back() {
+        asBean(new DataSourceTransactionManager(database.pool))
+                .executeWithoutResult(unused -> afterCommit(() -> unknown().executeWithoutResult(status -> {
+                    send();
+                    status.setRollbackOnly();
+                })));
+
+        assertThat(database.emailsTo(ANN)).isZero();
+    }
+
+    private TransactionTemplate jtaBean() {
+        return asBean(new JtaTransactionManager(((JtaTransactionManager) jta.manager).getTransactionManager()));
+    }
+
     private static TransactionTemplate asBean(PlatformTransactionManager manager) {
         new TransactionStates().postProcessBeforeInitialization(manager, "manager");
         return new TransactionTemplate(manager);
@@ -154,11 +199,8 @@ public abstract class UnknownManagerContract extends StoreFixture {
 
     @Test
     void an_email_from_the_listener_of_a_beans_rollback_commits_with_the_outer_transaction() {
-        TransactionTemplate inner =
-                asBean(new JtaTransactionManager(((JtaTransactionManager) jta.manager).getTransactionManager()));
-
         unknown()
-                .executeWithoutResult(unused -> inner.executeWithoutResult(status -> {
+                .executeWithoutResult(unused -> jtaBean().executeWithoutResult(status -> {
                     inListener(() -> joining(this::send));
                     status.setRollbackOnly();
                 }));
