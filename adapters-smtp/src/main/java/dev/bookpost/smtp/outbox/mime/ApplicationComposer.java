@@ -98,7 +98,9 @@ public final class ApplicationComposer implements EmailComposer {
 
     @Override
     public Optional<MimeMessage> prebuilt(Mail mail) throws IOException, MessagingException {
-        if (!HAS_MIME.matcher(Payloads.of(mail)).find()) {
+        String payload = Payloads.of(mail);
+        int start = payload.indexOf("\"mime\""); // much faster than the pattern
+        if (start < 0 || !HAS_MIME.matcher(payload).find(start)) {
             return Optional.empty();
         }
         Decoded content = decode(mail);

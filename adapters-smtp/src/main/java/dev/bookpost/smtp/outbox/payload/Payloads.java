@@ -167,13 +167,12 @@ public final class Payloads {
     /** Returns the email's envelope, which is empty unless an application needed one. */
     public static Envelope envelopeOf(Mail mail) throws IOException {
         String json = mail.contents();
-        if (!MessageContent.isPayloadOf(mail) || json.indexOf("\"envelope\":", json.length() - TAIL_LENGTH) < 0) {
+        int start = json.indexOf("\"envelope\":", json.length() - TAIL_LENGTH); // much faster than the pattern
+        if (!MessageContent.isPayloadOf(mail) || start < 0) {
             return Envelope.EMPTY;
         }
         Matcher key = ENVELOPE_KEY.matcher(json);
-        return key.find(Math.max(0, json.length() - TAIL_LENGTH))
-                ? readEnvelope(json.substring(key.end()))
-                : Envelope.EMPTY;
+        return key.find(start) ? readEnvelope(json.substring(key.end())) : Envelope.EMPTY;
     }
 
     private static Envelope readEnvelope(String tail) throws IOException {
