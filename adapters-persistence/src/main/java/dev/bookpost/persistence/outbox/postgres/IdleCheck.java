@@ -72,7 +72,8 @@ final class IdleCheck {
     /** Runs the statements of an idle outbox, each of which commits by itself. */
     private <T> T withoutTransaction(Function<DSLContext, T> work) {
         return Autocommit.call(
-                dataSource, connection -> work.apply(configuration.derive(connection).dsl()));
+                dataSource,
+                connection -> work.apply(configuration.derive(connection).dsl()));
     }
 
     static Optional<Duration> timeUntilNextDue(DSLContext db) {

@@ -1,10 +1,13 @@
 package dev.bookpost.tests.notice;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.studio.booking.DiscardedReminders;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.ClockFixture;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,6 +102,20 @@ class DiscardedRemindersTest extends ClockFixture {
         edit(yoga, "'reminderLead': 'PT24H'");
 
         assertThat(emails(ann)).endsWith("class-moved", "booking-reminder", "booking-reminder");
+    }
+
+    @Test
+    void the_upgrade_finds_an_earlier_move_by_its_email() throws IOException {
+        edit(yoga, "'reminderLead': 'PT0S'");
+        ann.submit(choice(yoga, TUESDAY + WEEK) + "&move=" + booking);
+
+        STUDIO.db.execute("alter table booking_terms drop column moved_after_seq");
+        try (InputStream migration = getClass().getResourceAsStream("/db/bookpost/V22__emails_before_a_move.sql")) {
+            STUDIO.db.execute(new String(migration.readAllBytes(), UTF_8));
+        }
+        edit(yoga, "'reminderLead': 'PT24H'");
+
+        assertThat(email(ann, "booking-reminder")).contains("16 March");
     }
 
     /** The service runs the job every hour. */

@@ -73,7 +73,8 @@ abstract class LongGroupContract extends ParkingContract {
     private long readsForOtherEmails(OutboxStore store) {
         IntStream.range(0, 55).forEach(number -> commit(welcome(ANN)));
         database.vacuum();
-        // The least, because claims also read to plan their queries, until the driver prepares those at their fifth use.
+        // The least, because claims also read to plan their queries, until the driver prepares those at their fifth
+        // use.
         return IntStream.range(0, 10).mapToLong(claim -> sendFive(store)).min().orElseThrow();
     }
 
