@@ -264,7 +264,8 @@ public final class Enqueuer {
                 && switch (TransactionStates.currentCallback()) {
                     case NONE -> false;
                     case AFTER_COMMIT ->
-                        !threadConnection.isNested() || (TransactionStates.isInnermostKnown() && !mayHaveOuterWrites());
+                        !threadConnection.isNested()
+                                || (TransactionStates.hasInnermostEnded() && !mayHaveOuterWrites());
                     case AFTER_COMPLETION -> !threadConnection.isNested() && TransactionStates.rollbacksUnderWay() == 0;
                 };
     }

@@ -188,6 +188,19 @@ public abstract class UnknownManagerContract extends StoreFixture {
         assertThat(database.emailsTo(ANN)).isZero();
     }
 
+    @Test
+    void nor_if_it_sends_in_an_open_transaction_of_another_data_source() {
+        TransactionTemplate other = asBean(new DataSourceTransactionManager(database.pool));
+        other.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+
+        other.executeWithoutResult(unused -> afterCommit(() -> unknown().executeWithoutResult(status -> {
+            other.executeWithoutResult(inner -> send());
+            status.setRollbackOnly();
+        })));
+
+        assertThat(database.emailsTo(ANN)).isZero();
+    }
+
     private TransactionTemplate jtaBean() {
         return asBean(new JtaTransactionManager(((JtaTransactionManager) jta.manager).getTransactionManager()));
     }
