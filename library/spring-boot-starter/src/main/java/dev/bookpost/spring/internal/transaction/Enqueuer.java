@@ -4,7 +4,6 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.persistence.jdbc.OwnConnections.Work;
-import dev.bookpost.persistence.jdbc.SessionProbe;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -39,6 +38,7 @@ public final class Enqueuer {
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private final ThreadConnection threadConnection;
+    private final ThreadTransaction transaction;
     private final CallerTransaction callerTransaction;
     private final OutboxConnections connections;
     private final Executor outsideJta;
@@ -51,12 +51,13 @@ public final class Enqueuer {
         dataSource = connections.application();
         jdbc = new JdbcTemplate(this.dataSource);
         threadConnection = new ThreadConnection(this.dataSource);
+        transaction = new ThreadTransaction(dataSource, outbox instanceof JdbcMailOutbox);
         callerTransaction = new CallerTransaction(this.dataSource);
     }
 
     /** Stores the email in the current transaction, or commits it at once if that has already ended. */
     public UUID enqueue(OutgoingEmail email) {
-        if (TransactionStates.isTransactionOpen() && hasEnded()) {
+        if (TransactionStates.isTransactionOpen() && transaction.hasEnded()) {
             return enqueueInNewTransaction(EmailBatch.of(email), triggerOrWarning(true))
                     .getFirst();
         }
@@ -131,7 +132,7 @@ public final class Enqueuer {
 
     private <T> T inCurrentTransaction(boolean isOneCall, Work<T> work) {
         requireTransaction();
-        boolean mayCommit = TransactionStates.of(dataSource) != TransactionStates.State.OPEN && !mayHaveOuterWrites();
+        boolean mayCommit = transaction.mayCommitInCallback();
         T result = Objects.requireNonNull(jdbc.execute((Connection connection) ->
                 isOneCall && outbox instanceof JdbcMailOutbox && connections.isKnown(connection)
                         ? callerTransaction.withOneCall(connection, work)
@@ -155,21 +156,6 @@ public final class Enqueuer {
         }
     }
 
-    /** Spring does not say whose afterCommit callback is running. Uncommitted writes show that it is not ours. */
-    private boolean mayHaveOuterWrites() {
-        return threadConnection.isNested()
-                && (!(outbox instanceof JdbcMailOutbox)
-                        || Boolean.TRUE.equals(
-                                jdbc.execute((Connection connection) -> callerTransaction.runOrMarkRollbackOnly(
-                                        connection, same -> new SessionProbe(same).mayHaveWrites()))));
-    }
-
-    private boolean isReadOnly() {
-        return threadConnection.isNested()
-                ? Boolean.TRUE.equals(jdbc.execute(Connection::isReadOnly))
-                : TransactionSynchronizationManager.isCurrentTransactionReadOnly();
-    }
-
     /**
      * Existing code also sends outside transactions, in read-only ones, after a commit, and in transactions that manage
      * no connection, such as those of JTA or a Spring Batch step. Those emails commit at once, and may then wait for a {@link Trigger}.
@@ -179,7 +165,7 @@ public final class Enqueuer {
             return;
         }
         boolean hasConnection = threadConnection.isManaged() || threadConnection.isAnotherManaged();
-        if (hasConnection && TransactionStates.isTransactionOpen() && !isReadOnly() && !hasEnded() && !isCommitted()) {
+        if (hasConnection && transaction.acceptsWrites()) {
             enqueueInCurrentTransaction(batch);
             return;
         }
@@ -193,7 +179,7 @@ public final class Enqueuer {
 
     /** Returns what an email that commits by itself must wait for: a transaction that it cannot join, or the caller of an {@code @Async} method. */
     private Optional<Trigger> triggerOrWarning(boolean hasConnection) {
-        if ((hasConnection ? mayHaveEnded() : connections.isInJta()) && CallerOutcome.isAwaited()) {
+        if ((hasConnection ? transaction.mayHaveEnded() : connections.isInJta()) && CallerOutcome.isAwaited()) {
             return Trigger.ofThisThread(NonAtomicSends::callSite);
         }
         if (AsyncCall.isRunning()) {
@@ -245,34 +231,6 @@ public final class Enqueuer {
         } catch (SQLException broken) {
             log.debug("Could not reset the connection after enqueueing", broken);
         }
-    }
-
-    private boolean hasEnded() {
-        return TransactionStates.of(dataSource) == TransactionStates.State.ENDED || mayHaveEnded();
-    }
-
-    /**
-     * In a callback, the transaction of a manager that is not a bean may have ended, or be a new or an outer one. Committing its connection
-     * could include the application's work, and leaving it could lose the email. So the email commits by itself, and waits for the outcome.
-     * Beside another data source's transaction, or a bean's rollback, the callback is probably theirs, and the email joins ours. But in
-     * their afterCommit(), joining would end with a commit of ours.
-     */
-    private boolean mayHaveEnded() {
-        return TransactionStates.of(dataSource) == TransactionStates.State.UNKNOWN
-                && TransactionStates.isTransactionOpen()
-                && threadConnection.isManaged()
-                && switch (TransactionStates.currentCallback()) {
-                    case NONE -> false;
-                    case AFTER_COMMIT ->
-                        !threadConnection.isNested()
-                                || (TransactionStates.hasInnermostEnded() && !mayHaveOuterWrites());
-                    case AFTER_COMPLETION -> !threadConnection.isNested() && TransactionStates.rollbacksUnderWay() == 0;
-                };
-    }
-
-    /** Hibernate turns auto-commit back on before Spring runs its afterCommit callbacks. */
-    private boolean isCommitted() {
-        return threadConnection.isManaged() && Boolean.TRUE.equals(jdbc.execute(Connection::getAutoCommit));
     }
 
     private final class CommitAndWakeUp implements TransactionSynchronization {
