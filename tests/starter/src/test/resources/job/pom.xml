@@ -43,7 +43,7 @@
     <profile>
       <id>simple-java-mail-9</id>
       <dependencies>
-        <dependency><groupId>org.simplejavamail</groupId><artifactId>simple-java-mail</artifactId><version>9.3.10</version></dependency>
+        <dependency><groupId>org.simplejavamail</groupId><artifactId>simple-java-mail</artifactId><version>9.3.14</version></dependency>
       </dependencies>
     </profile>
     <profile>
