@@ -73,8 +73,7 @@ abstract class LongGroupContract extends ParkingContract {
     private long readsForOtherEmails(OutboxStore store) {
         IntStream.range(0, 55).forEach(number -> commit(welcome(ANN)));
         database.vacuum();
-        // The least, because claims also read to plan their queries, until the driver prepares those at their fifth
-        // use.
+        // The least, because the first claims also read to plan their queries.
         return IntStream.range(0, 10).mapToLong(claim -> sendFive(store)).min().orElseThrow();
     }
 
