@@ -157,7 +157,7 @@ public final class DeliverySettings {
     @Option(
             names = "--alert-webhook-url",
             description =
-                    "Slack, Discord or Teams webhook that is called when sending stops, or emails are delayed or lost.")
+                    "Webhook of a chat, such as Slack, that is called when sending stops, or emails are delayed or lost.")
     public @Nullable String alertWebhookUrl;
 
     boolean usesOAuth() {

@@ -41,7 +41,7 @@ import org.springframework.util.StringUtils;
  *     other emails are captured.
  * @param secretKey Random text of at least 32 characters that encrypts the contents of an application's queued and
  *     kept emails, and only the links in the booking service's.
- * @param alertWebhookUrl Slack, Discord or Teams webhook that is told when sending stops, or emails are delayed or lost.
+ * @param alertWebhookUrl Webhook of a chat, such as Slack, that is told when sending stops, or emails are delayed or lost.
  * @param migrate Whether to create and upgrade the tables at startup.
  * @param migrationScript File to which the SQL of pending migrations is written, for a DBA to apply. The tables are then never
  *     migrated at startup.
@@ -127,8 +127,12 @@ public record OutboxProperties(
             }
             builder.from(from, name);
         });
-        Optional.ofNullable(secretKey).ifPresent(builder::secretKey);
-        Optional.ofNullable(alertWebhookUrl).ifPresent(builder::alertWebhook);
+        if (secretKey != null) {
+            set("secret-key", () -> builder.secretKey(secretKey));
+        }
+        if (alertWebhookUrl != null) {
+            set("alert-webhook-url", () -> builder.alertWebhook(alertWebhookUrl));
+        }
         setText("url", url, builder::url);
         setText("fallback-url", fallbackUrl, builder::fallbackUrl);
         if (allowedRecipients != null) {

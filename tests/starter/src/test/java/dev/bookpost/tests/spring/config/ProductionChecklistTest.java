@@ -74,6 +74,7 @@ class ProductionChecklistTest extends SpringHost {
     @Test
     void it_does_not_start_without_the_key() {
         assertThatThrownBy(() -> start(block(0).toArray(String[]::new)))
+                .hasStackTraceContaining("bookpost.outbox.secret-key is invalid")
                 .hasStackTraceContaining("32 characters")
                 .hasStackTraceContaining("unresolved ${...} placeholder");
     }
