@@ -3,6 +3,7 @@ package dev.bookpost.spring.internal.config;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -73,7 +74,7 @@ public record OutboxProperties(
         @Nullable String fallbackUrl,
         @Nullable List<String> allowedRecipients,
         @Nullable String secretKey,
-        @Nullable URI alertWebhookUrl,
+        @Nullable String alertWebhookUrl,
         @DefaultValue("true") boolean migrate,
         @Nullable String migrationScript,
         @DefaultValue("true") boolean dispatch,
@@ -130,9 +131,7 @@ public record OutboxProperties(
         if (secretKey != null) {
             set("secret-key", () -> builder.secretKey(secretKey));
         }
-        if (alertWebhookUrl != null) {
-            set("alert-webhook-url", () -> builder.alertWebhook(alertWebhookUrl));
-        }
+        setText("alert-webhook-url", alertWebhookUrl, text -> builder.alertWebhook(parseWebhook(text)));
         setText("url", url, builder::url);
         setText("fallback-url", fallbackUrl, builder::fallbackUrl);
         if (allowedRecipients != null) {
@@ -140,6 +139,15 @@ public record OutboxProperties(
         }
         if (!migratesAtStartup()) {
             builder.skipMigrations();
+        }
+    }
+
+    /** Spring's own conversion would show the URL, with its token, in the error. */
+    private static URI parseWebhook(String url) {
+        try {
+            return new URI(url.strip());
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException("Set it to an http or https URL, without quotes or spaces.");
         }
     }
 

@@ -16,10 +16,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.util.Throwables;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
@@ -77,6 +80,16 @@ class ProductionChecklistTest extends SpringHost {
                 .hasStackTraceContaining("bookpost.outbox.secret-key is invalid")
                 .hasStackTraceContaining("32 characters")
                 .hasStackTraceContaining("unresolved ${...} placeholder");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"https://chat.example/hooks/t0ken\"", "chat.example/hooks/t0ken"})
+    void a_mistyped_webhook_is_refused_without_showing_its_token(String url) {
+        assertThatThrownBy(() -> start(Stream.concat(block(0), Stream.of(KEY, "ALERT_WEBHOOK_URL=" + url))
+                        .toArray(String[]::new)))
+                .hasStackTraceContaining("bookpost.outbox.alert-webhook-url is invalid")
+                .satisfies(
+                        failure -> assertThat(Throwables.getStackTrace(failure)).doesNotContain("t0ken"));
     }
 
     @Test
