@@ -17,7 +17,7 @@ final class ThreadTransaction {
     private final ThreadConnection threadConnection;
     private final CallerTransaction callerTransaction;
 
-    /** Only a real outbox has a database that can be asked about uncommitted writes. A test's outbox may run on any. */
+    /** A fake outbox may use a database that {@link SessionProbe} does not support. */
     ThreadTransaction(DataSource dataSource, boolean isRealOutbox) {
         this.dataSource = dataSource;
         this.isRealOutbox = isRealOutbox;
@@ -44,8 +44,8 @@ final class ThreadTransaction {
     /**
      * In a callback, the transaction of a manager that is not a bean may have ended, or be a new or an outer one. Committing its connection
      * could include the application's work, and leaving it could lose the email. So the email commits by itself, and waits for the outcome.
-     * Beside another data source's transaction, or a bean's rollback, the callback is probably theirs, and the email joins ours. But in
-     * their afterCommit(), joining would end with a commit of ours.
+     * Beside another data source's transaction, or a bean's rollback, a listener is probably theirs, and the email joins ours. But in
+     * afterCommit(), joining could end with a commit of ours, or with none. There it joins only if ours is known to be unfinished.
      */
     boolean mayHaveEnded() {
         return TransactionStates.of(dataSource) == TransactionStates.State.UNKNOWN
@@ -55,7 +55,7 @@ final class ThreadTransaction {
                     case NONE -> false;
                     case AFTER_COMMIT ->
                         !threadConnection.isNested()
-                                || (TransactionStates.hasInnermostEnded() && !mayHaveOuterWrites());
+                                || !(TransactionStates.hasBegunInCallback() || mayHaveOuterWrites());
                     case AFTER_COMPLETION -> !threadConnection.isNested() && TransactionStates.rollbacksUnderWay() == 0;
                 };
     }

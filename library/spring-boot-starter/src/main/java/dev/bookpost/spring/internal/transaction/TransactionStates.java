@@ -88,10 +88,12 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
         return states.contains(State.ENDED) && !states.contains(State.OPEN);
     }
 
-    /** Whether the innermost transaction is known to have ended. */
-    static boolean hasInnermostEnded() {
-        return TransactionSynchronizationManager.getSynchronizations().stream()
-                .anyMatch(each -> each instanceof End end && BY_HOLDER.get().get(end.holder()) == State.ENDED);
+    /** Whether the innermost transaction began in a callback of one whose manager is a bean. */
+    static boolean hasBegunInCallback() {
+        return currentEnding().isPresent()
+                && TransactionSynchronizationManager.getSynchronizations().stream()
+                        .noneMatch(each ->
+                                each instanceof End end && BY_HOLDER.get().get(end.holder()) == State.ENDED);
     }
 
     /** Returns the connections on this thread, except those of a transaction around the innermost one. */

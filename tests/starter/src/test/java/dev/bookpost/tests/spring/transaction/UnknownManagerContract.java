@@ -201,6 +201,49 @@ public abstract class UnknownManagerContract extends StoreFixture {
         assertThat(database.emailsTo(ANN)).isZero();
     }
 
+    @Test
+    void after_commit_sends_its_email_from_a_new_transaction_of_another_data_source() {
+        TransactionTemplate other = asBean(new DataSourceTransactionManager(database.pool));
+
+        unknown().executeWithoutResult(unused -> afterCommit(() -> other.executeWithoutResult(inner -> send())));
+
+        assertOneEmailIsSent();
+    }
+
+    @Test
+    void after_commit_of_a_second_such_manager_does_not_commit_the_outer_transaction() {
+        unknown().executeWithoutResult(outer -> {
+            secondUnknown()
+                    .executeWithoutResult(unused -> afterCommit(() -> {
+                        send();
+                        insertOrder();
+                    }));
+            outer.setRollbackOnly();
+        });
+
+        assertThat(Jdbc.count(database.pool, "shop_order")).isZero();
+        assertOneEmailIsSent();
+    }
+
+    @Test
+    void a_transaction_in_after_commit_of_a_second_such_manager_sends_no_email_if_it_rolls_back() {
+        secondUnknown()
+                .executeWithoutResult(unused -> afterCommit(() -> unknown().executeWithoutResult(status -> {
+                    send();
+                    insertOrder();
+                    status.setRollbackOnly();
+                })));
+
+        Eventually.until(
+                () -> outbox.list(Set.of(MailState.PENDING), null, 1).items().isEmpty());
+        assertThat(Jdbc.count(database.pool, "shop_order")).isZero();
+        assertThat(outbox.sendDue()).isZero();
+    }
+
+    private TransactionTemplate secondUnknown() {
+        return new TransactionTemplate(new DataSourceTransactionManager(database.pool));
+    }
+
     private TransactionTemplate jtaBean() {
         return asBean(new JtaTransactionManager(((JtaTransactionManager) jta.manager).getTransactionManager()));
     }
