@@ -3,14 +3,16 @@ package dev.bookpost.spring.internal.config;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.SimpleTypeConverter;
+import org.springframework.beans.TypeMismatchException;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -142,12 +144,12 @@ public record OutboxProperties(
         }
     }
 
-    /** Spring's own conversion would show the URL, with its token, in the error. */
+    /** Spring's own error would show the URL, with its token. */
     private static URI parseWebhook(String url) {
         try {
-            return new URI(url.strip());
-        } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("Set it to an http or https URL, without quotes or spaces.");
+            return Objects.requireNonNull(new SimpleTypeConverter().convertIfNecessary(url, URI.class));
+        } catch (TypeMismatchException e) {
+            throw new IllegalArgumentException("Set it to an http or https URL, without quotes.");
         }
     }
 
