@@ -44,8 +44,7 @@ final class ThreadTransaction {
     /**
      * In a callback, the transaction of a manager that is not a bean may have ended, or be a new or an outer one. Committing its connection
      * could include the application's work, and leaving it could lose the email. So the email commits by itself, and waits for the outcome.
-     * Beside another data source's transaction, or a bean's rollback, a listener is probably theirs, and the email joins ours. But in
-     * afterCommit(), joining could end with a commit of ours, or with none. There it joins only if ours is known to be unfinished.
+     * Beside another data source's transaction, or a bean's rollback, the callback is probably theirs, and the email joins ours.
      */
     boolean mayHaveEnded() {
         return TransactionStates.of(dataSource) == TransactionStates.State.UNKNOWN
@@ -53,11 +52,21 @@ final class ThreadTransaction {
                 && threadConnection.isManaged()
                 && switch (TransactionStates.currentCallback()) {
                     case NONE -> false;
-                    case AFTER_COMMIT ->
-                        !threadConnection.isNested()
-                                || !(TransactionStates.hasBegunInCallback() || mayHaveOuterWrites());
+                    case AFTER_COMMIT -> !threadConnection.isNested() || (isOursInDoubt() && !mayHaveOuterWrites());
                     case AFTER_COMPLETION -> !threadConnection.isNested() && TransactionStates.rollbacksUnderWay() == 0;
                 };
+    }
+
+    /**
+     * Whether joining ours in afterCommit() is unsafe, because the innermost transaction is a bean's. If that has ended, joining would
+     * end with a commit of ours. If it is open and no bean is committing, the callback is probably ours, and nothing would commit the email.
+     */
+    private static boolean isOursInDoubt() {
+        return switch (TransactionStates.ofInnermost()) {
+            case ENDED -> true;
+            case OPEN -> TransactionStates.currentEnding().isEmpty();
+            case UNKNOWN -> false;
+        };
     }
 
     /** Hibernate turns auto-commit back on before Spring runs its afterCommit callbacks. */

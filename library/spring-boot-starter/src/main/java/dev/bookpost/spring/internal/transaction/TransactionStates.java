@@ -88,12 +88,13 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
         return states.contains(State.ENDED) && !states.contains(State.OPEN);
     }
 
-    /** Whether the innermost transaction began in a callback of one whose manager is a bean. */
-    static boolean hasBegunInCallback() {
-        return currentEnding().isPresent()
-                && TransactionSynchronizationManager.getSynchronizations().stream()
-                        .noneMatch(each ->
-                                each instanceof End end && BY_HOLDER.get().get(end.holder()) == State.ENDED);
+    /** Returns the state of the innermost transaction. */
+    static State ofInnermost() {
+        return TransactionSynchronizationManager.getSynchronizations().stream()
+                .filter(End.class::isInstance)
+                .map(end -> BY_HOLDER.get().getOrDefault(((End) end).holder(), State.UNKNOWN))
+                .findFirst()
+                .orElse(State.UNKNOWN);
     }
 
     /** Returns the connections on this thread, except those of a transaction around the innermost one. */

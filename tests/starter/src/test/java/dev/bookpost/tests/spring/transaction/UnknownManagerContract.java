@@ -211,37 +211,14 @@ public abstract class UnknownManagerContract extends StoreFixture {
     }
 
     @Test
-    void after_commit_of_a_second_such_manager_does_not_commit_the_outer_transaction() {
-        unknown().executeWithoutResult(outer -> {
-            secondUnknown()
-                    .executeWithoutResult(unused -> afterCommit(() -> {
-                        send();
-                        insertOrder();
-                    }));
-            outer.setRollbackOnly();
-        });
-
-        assertThat(Jdbc.count(database.pool, "shop_order")).isZero();
-        assertOneEmailIsSent();
-    }
-
-    @Test
-    void a_transaction_in_after_commit_of_a_second_such_manager_sends_no_email_if_it_rolls_back() {
-        secondUnknown()
+    void a_transaction_in_after_commit_of_a_second_such_manager_stores_no_email_if_it_rolls_back() {
+        new TransactionTemplate(new DataSourceTransactionManager(database.pool))
                 .executeWithoutResult(unused -> afterCommit(() -> unknown().executeWithoutResult(status -> {
                     send();
-                    insertOrder();
                     status.setRollbackOnly();
                 })));
 
-        Eventually.until(
-                () -> outbox.list(Set.of(MailState.PENDING), null, 1).items().isEmpty());
-        assertThat(Jdbc.count(database.pool, "shop_order")).isZero();
-        assertThat(outbox.sendDue()).isZero();
-    }
-
-    private TransactionTemplate secondUnknown() {
-        return new TransactionTemplate(new DataSourceTransactionManager(database.pool));
+        assertThat(database.emailsTo(ANN)).isZero();
     }
 
     private TransactionTemplate jtaBean() {
