@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
@@ -23,14 +25,14 @@ record FootprintBench(BenchRun run, LocalPostgres server, Sink sink) {
     private static final int STARTS = 7;
     private static final Duration IDLE = Duration.ofSeconds(30);
 
-    static void run(BenchRun run) throws IOException, InterruptedException {
+    static void run(BenchRun run) throws IOException, ExecutionException, InterruptedException {
         // A server of its own, because statements are counted in its log. By default, that has only fatal errors.
         try (LocalPostgres server = LocalPostgres.temporary("log_min_messages=log")) {
             new FootprintBench(run, server, new Sink()).compare();
         }
     }
 
-    private void compare() throws IOException, InterruptedException {
+    private void compare() throws IOException, ExecutionException, InterruptedException {
         List<Library> libraries = new ArrayList<>(List.of(new Library("current", LibraryBench.library())));
         Optional.ofNullable(System.getProperty("bench.baseline"))
                 .ifPresent(jar -> libraries.add(new Library("baseline", Path.of(jar))));
@@ -45,35 +47,23 @@ record FootprintBench(BenchRun run, LocalPostgres server, Sink sink) {
             // Logging would slow down the timed starts.
             admin().execute("alter database {0} reset log_statement", DSL.name(library.name()));
         }
-        for (int round = 0; round < (run.quick() ? 1 : STARTS); round++) {
-            for (Library library : libraries) {
-                Process process = start(library);
-                library.samples().add(measure(process));
-                stop(process);
-            }
-        }
-        for (int i = 0; i < FootprintPeer.MEASURES.size(); i++) {
-            run.report(FootprintPeer.MEASURES.get(i), libraries.getFirst().values(i));
+        List<List<List<Double>>> starts = run.inTurns(libraries, 0, STARTS, library -> {
+            Process process = start(library);
+            List<Double> figures = measure(process);
+            stop(process);
+            return figures;
+        });
+        for (String measure : FootprintPeer.MEASURES) {
+            Function<List<Double>, Double> figure = figures -> figures.get(FootprintPeer.MEASURES.indexOf(measure));
+            run.report(measure, starts.getFirst(), figure);
             if (libraries.size() > 1) {
-                run.reportRatio(
-                        "  relative to the baseline",
-                        libraries.getFirst().values(i),
-                        libraries.getLast().values(i));
+                run.reportRatio("  relative to the baseline", starts.getFirst(), starts.getLast(), figure);
             }
         }
     }
 
     /** The name is also that of its database. */
-    private record Library(String name, Path jar, List<List<Double>> samples) {
-
-        Library(String name, Path jar) {
-            this(name, jar, new ArrayList<>());
-        }
-
-        List<Double> values(int measure) {
-            return samples.stream().map(sample -> sample.get(measure)).toList();
-        }
-    }
+    private record Library(String name, Path jar) {}
 
     private DSLContext admin() {
         return DSL.using(server.dataSource("postgres"), SQLDialect.POSTGRES);
