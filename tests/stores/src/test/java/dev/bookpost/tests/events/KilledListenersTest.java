@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +77,8 @@ class KilledListenersTest {
                     both.get(random.nextInt(2)).killAndRestart();
                 }
                 try {
-                    await(both, () -> failuresOf(outbox).size() == EMAILS && database.events() == 0);
+                    awaitAll(both, () -> EMAILS - failuresOf(outbox).size());
+                    awaitAll(both, database::events);
                 } finally {
                     System.out.printf(
                             "Failures: %d. Events: %d. Unfinished: %s%n%s",
@@ -88,6 +90,7 @@ class KilledListenersTest {
             }
 
             List<String> failures = failuresOf(outbox);
+            assertThat(failures).hasSize(EMAILS);
             assertThat(Jdbc.query(database.pool, "select distinct concat(reference, ' ', type) from shop_failure"))
                     .containsExactlyInAnyOrderElementsOf(failures);
             assertThat(failures).map(failure -> failure.split(" ")[1]).containsOnly("DEAD", "BOUNCED", "EXPIRED");
@@ -106,6 +109,14 @@ class KilledListenersTest {
                         fate.equals("expired") ? email.expiresAt(Instant.now().minusSeconds(60)) : email);
             }
             connection.commit();
+        }
+    }
+
+    /** Waits until nothing is left. That may take any time on a busy machine, so only a standstill fails. */
+    private static void awaitAll(List<ApplicationProcess> processes, LongSupplier remaining) {
+        for (long left = remaining.getAsLong(); left > 0; left = remaining.getAsLong()) {
+            long before = left;
+            await(processes, () -> remaining.getAsLong() < before);
         }
     }
 
