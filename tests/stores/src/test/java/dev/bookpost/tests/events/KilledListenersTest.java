@@ -114,7 +114,7 @@ class KilledListenersTest {
 
     /** Waits until nothing is left. That may take any time on a busy machine, so only a standstill fails. */
     private static void awaitAll(List<ApplicationProcess> processes, LongSupplier remaining) {
-        for (long left = remaining.getAsLong(); left > 0; left = remaining.getAsLong()) {
+        for (long left = remaining.getAsLong(); left > 0; left = Math.min(left, remaining.getAsLong())) {
             long before = left;
             await(processes, () -> remaining.getAsLong() < before);
         }
