@@ -48,7 +48,10 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
         AFTER_COMPLETION
     }
 
-    private static final ThreadLocal<Map<Object, State>> BY_HOLDER = ThreadLocal.withInitial(WeakHashMap::new);
+    /** The last that a known manager has done with a connection's holder, and how Spring had marked the holder then. */
+    private record Seen(State state, boolean wasSynchronized) {}
+
+    private static final ThreadLocal<Map<ConnectionHolder, Seen>> BY_HOLDER = ThreadLocal.withInitial(WeakHashMap::new);
 
     /** The commits and rollbacks that this thread is in, innermost first. */
     private static final ThreadLocal<Deque<Ending>> ENDINGS = ThreadLocal.withInitial(ArrayDeque::new);
@@ -58,7 +61,20 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
 
     /** Returns the state of this thread's transaction on the data source. */
     static State of(DataSource dataSource) {
-        return BY_HOLDER.get().getOrDefault(TransactionSynchronizationManager.getResource(dataSource), State.UNKNOWN);
+        return ofResource(TransactionSynchronizationManager.getResource(dataSource));
+    }
+
+    private static State ofResource(@Nullable Object resource) {
+        if (!(resource instanceof ConnectionHolder holder && BY_HOLDER.get().get(holder) instanceof Seen seen)) {
+            return State.UNKNOWN;
+        }
+        // A JDBC manager begins its transaction on the holder of JPA's finished one, and marks it as synchronized.
+        boolean isReused = !seen.wasSynchronized() && holder.isSynchronizedWithTransaction();
+        return seen.state() == State.ENDED && isReused ? State.UNKNOWN : seen.state();
+    }
+
+    private static void remember(ConnectionHolder holder, State state) {
+        BY_HOLDER.get().put(holder, new Seen(state, holder.isSynchronizedWithTransaction()));
     }
 
     /** Whether Spring has a transaction on this thread. It still has one while its after-commit callbacks run. */
@@ -83,7 +99,7 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
     /** Whether this thread has a finished transaction, and none that is known to be open. */
     public static boolean haveAllEnded() {
         List<State> states = TransactionSynchronizationManager.getResourceMap().values().stream()
-                .map(holder -> BY_HOLDER.get().getOrDefault(holder, State.UNKNOWN))
+                .map(TransactionStates::ofResource)
                 .toList();
         return states.contains(State.ENDED) && !states.contains(State.OPEN);
     }
@@ -92,7 +108,7 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
     static State ofInnermost() {
         return TransactionSynchronizationManager.getSynchronizations().stream()
                 .filter(End.class::isInstance)
-                .map(end -> BY_HOLDER.get().getOrDefault(((End) end).holder(), State.UNKNOWN))
+                .map(end -> ofResource(((End) end).holder()))
                 .findFirst()
                 .orElse(State.UNKNOWN);
     }
@@ -102,8 +118,8 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
         List<TransactionSynchronization> innermost = TransactionSynchronizationManager.getSynchronizations();
         return TransactionSynchronizationManager.getResourceMap().values().stream()
                 .filter(ConnectionHolder.class::isInstance)
-                .filter(holder -> !BY_HOLDER.get().containsKey(holder) || innermost.contains(new End(holder)))
-                .map(ConnectionHolder.class::cast);
+                .map(ConnectionHolder.class::cast)
+                .filter(holder -> ofResource(holder) == State.UNKNOWN || innermost.contains(new End(holder)));
     }
 
     @Override
@@ -125,7 +141,7 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
                 && status.isNewSynchronization()
                 && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
                 && jdbc.hasConnectionHolder()) {
-            BY_HOLDER.get().put(jdbc.getConnectionHolder(), State.OPEN);
+            remember(jdbc.getConnectionHolder(), State.OPEN);
             TransactionSynchronizationManager.registerSynchronization(new End(jdbc.getConnectionHolder()));
         }
         if (failure == null
@@ -171,7 +187,7 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
     }
 
     /** Runs before the application's callbacks, but after the commit itself, during which JPA's entity listeners can still send. */
-    private record End(Object holder) implements TransactionSynchronization {
+    private record End(ConnectionHolder holder) implements TransactionSynchronization {
 
         @Override
         public int getOrder() {
@@ -180,12 +196,12 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
 
         @Override
         public void afterCommit() {
-            BY_HOLDER.get().put(holder, State.ENDED);
+            remember(holder, State.ENDED);
         }
 
         @Override
         public void afterCompletion(int status) {
-            BY_HOLDER.get().put(holder, State.ENDED);
+            remember(holder, State.ENDED);
         }
     }
 }
