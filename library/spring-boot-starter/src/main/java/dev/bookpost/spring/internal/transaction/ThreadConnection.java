@@ -22,7 +22,12 @@ record ThreadConnection(DataSource dataSource) {
      */
     boolean isManaged() {
         return TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
-                && (!holder.isSynchronizedWithTransaction() || new JdbcTransactionCheck(dataSource).isActive());
+                && (!holder.isSynchronizedWithTransaction() || hasJdbcTransaction());
+    }
+
+    /** Whether a JDBC manager, unlike JPA's, has begun a transaction on the connection. That lasts until its callbacks have run. */
+    boolean hasJdbcTransaction() {
+        return new JdbcTransactionCheck(dataSource).isActive();
     }
 
     /** Whether another data source has a transaction too. Spring's thread state describes only the innermost one. */

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
@@ -48,10 +50,15 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
         AFTER_COMPLETION
     }
 
-    /** The last that a known manager has done with a connection's holder, and how Spring had marked the holder then. */
-    private record Seen(State state, boolean wasSynchronized) {}
+    /**
+     * A known manager's transaction. A JDBC manager reuses the connection holder of JPA's transaction, whether that is open or has ended.
+     *
+     * @param outer is the one that had the holder before, and gets it back
+     */
+    private record Known(
+            State state, boolean isJdbc, @Nullable Known outer) {}
 
-    private static final ThreadLocal<Map<ConnectionHolder, Seen>> BY_HOLDER = ThreadLocal.withInitial(WeakHashMap::new);
+    private static final ThreadLocal<Map<Object, Known>> BY_HOLDER = ThreadLocal.withInitial(WeakHashMap::new);
 
     /** The commits and rollbacks that this thread is in, innermost first. */
     private static final ThreadLocal<Deque<Ending>> ENDINGS = ThreadLocal.withInitial(ArrayDeque::new);
@@ -61,20 +68,19 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
 
     /** Returns the state of this thread's transaction on the data source. */
     static State of(DataSource dataSource) {
-        return ofResource(TransactionSynchronizationManager.getResource(dataSource));
+        return of(dataSource, TransactionSynchronizationManager.getResource(dataSource));
     }
 
-    private static State ofResource(@Nullable Object resource) {
-        if (!(resource instanceof ConnectionHolder holder && BY_HOLDER.get().get(holder) instanceof Seen seen)) {
+    private static State of(Object key, @Nullable Object holder) {
+        Known known = BY_HOLDER.get().get(holder);
+        if (known == null) {
             return State.UNKNOWN;
         }
-        // A JDBC manager begins its transaction on the holder of JPA's finished one, and marks it as synchronized.
-        boolean isReused = !seen.wasSynchronized() && holder.isSynchronizedWithTransaction();
-        return seen.state() == State.ENDED && isReused ? State.UNKNOWN : seen.state();
-    }
-
-    private static void remember(ConnectionHolder holder, State state) {
-        BY_HOLDER.get().put(holder, new Seen(state, holder.isSynchronizedWithTransaction()));
+        boolean isReusedByUnknownManager = known.state() == State.ENDED
+                && !known.isJdbc()
+                && key instanceof DataSource dataSource
+                && new ThreadConnection(dataSource).hasJdbcTransaction();
+        return isReusedByUnknownManager ? State.UNKNOWN : known.state();
     }
 
     /** Whether Spring has a transaction on this thread. It still has one while its after-commit callbacks run. */
@@ -98,8 +104,8 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
 
     /** Whether this thread has a finished transaction, and none that is known to be open. */
     public static boolean haveAllEnded() {
-        List<State> states = TransactionSynchronizationManager.getResourceMap().values().stream()
-                .map(TransactionStates::ofResource)
+        List<State> states = TransactionSynchronizationManager.getResourceMap().entrySet().stream()
+                .map(bound -> of(bound.getKey(), bound.getValue()))
                 .toList();
         return states.contains(State.ENDED) && !states.contains(State.OPEN);
     }
@@ -108,7 +114,9 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
     static State ofInnermost() {
         return TransactionSynchronizationManager.getSynchronizations().stream()
                 .filter(End.class::isInstance)
-                .map(end -> ofResource(((End) end).holder()))
+                .map(end -> BY_HOLDER.get().get(((End) end).holder()))
+                .filter(Objects::nonNull)
+                .map(Known::state)
                 .findFirst()
                 .orElse(State.UNKNOWN);
     }
@@ -116,10 +124,11 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
     /** Returns the connections on this thread, except those of a transaction around the innermost one. */
     static Stream<ConnectionHolder> holdersOfInnermost() {
         List<TransactionSynchronization> innermost = TransactionSynchronizationManager.getSynchronizations();
-        return TransactionSynchronizationManager.getResourceMap().values().stream()
-                .filter(ConnectionHolder.class::isInstance)
-                .map(ConnectionHolder.class::cast)
-                .filter(holder -> ofResource(holder) == State.UNKNOWN || innermost.contains(new End(holder)));
+        return TransactionSynchronizationManager.getResourceMap().entrySet().stream()
+                .filter(bound -> bound.getValue() instanceof ConnectionHolder)
+                .filter(bound -> of(bound.getKey(), bound.getValue()) == State.UNKNOWN
+                        || innermost.contains(new End(bound.getValue())))
+                .map(bound -> (ConnectionHolder) bound.getValue());
     }
 
     @Override
@@ -135,14 +144,11 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
 
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-        if (failure == null
-                && transaction instanceof DefaultTransactionStatus status
-                && status.isNewTransaction()
-                && status.isNewSynchronization()
-                && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
-                && jdbc.hasConnectionHolder()) {
-            remember(jdbc.getConnectionHolder(), State.OPEN);
-            TransactionSynchronizationManager.registerSynchronization(new End(jdbc.getConnectionHolder()));
+        if (failure == null && holderOfNew(transaction) instanceof ConnectionHolder holder) {
+            boolean isJdbc = holder.isSynchronizedWithTransaction(); // JPA's manager leaves that mark off
+            Known outer = BY_HOLDER.get().get(holder);
+            BY_HOLDER.get().put(holder, new Known(State.OPEN, isJdbc, outer));
+            TransactionSynchronizationManager.registerSynchronization(new End(holder));
         }
         if (failure == null
                 && transaction instanceof DefaultTransactionStatus status
@@ -150,6 +156,21 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
                 && !status.isReadOnly()) {
             AsyncCall.undecided().ifPresent(call -> call.onBegin(status));
         }
+    }
+
+    private static void update(@Nullable Object holder, UnaryOperator<Known> change) {
+        BY_HOLDER.get().computeIfPresent(holder, (same, known) -> change.apply(known));
+    }
+
+    /** Returns null if the transaction has joined another, or has no JDBC connection. */
+    private static @Nullable ConnectionHolder holderOfNew(TransactionExecution transaction) {
+        return transaction instanceof DefaultTransactionStatus status
+                        && status.isNewTransaction()
+                        && status.isNewSynchronization()
+                        && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
+                        && jdbc.hasConnectionHolder()
+                ? jdbc.getConnectionHolder()
+                : null;
     }
 
     /** Returns the commit or rollback that this thread is in, if its manager is known. */
@@ -178,6 +199,7 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
         if (!endings.isEmpty() && endings.peek().transaction().equals(transaction)) {
             endings.pop().listeners().forEach(listener -> listener.accept(failure));
         }
+        update(holderOfNew(transaction), known -> Objects.requireNonNullElse(known.outer(), known));
     }
 
     /** A failed commit can end with this instead. */
@@ -187,7 +209,7 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
     }
 
     /** Runs before the application's callbacks, but after the commit itself, during which JPA's entity listeners can still send. */
-    private record End(ConnectionHolder holder) implements TransactionSynchronization {
+    private record End(Object holder) implements TransactionSynchronization {
 
         @Override
         public int getOrder() {
@@ -196,12 +218,12 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
 
         @Override
         public void afterCommit() {
-            remember(holder, State.ENDED);
+            afterCompletion(STATUS_COMMITTED);
         }
 
         @Override
         public void afterCompletion(int status) {
-            remember(holder, State.ENDED);
+            update(holder, known -> new Known(State.ENDED, known.isJdbc(), known.outer()));
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.bookpost.tests.spring.pools.PoolsContract;
 import dev.bookpost.tests.spring.transaction.CallerTransactionContract;
 import dev.bookpost.tests.spring.transaction.PlainConnectionContract;
 import dev.bookpost.tests.spring.transaction.RollbackContract;
+import dev.bookpost.tests.spring.transaction.TwoManagersContract;
 import dev.bookpost.tests.spring.transaction.UnknownManagerContract;
 import dev.bookpost.tests.spring.transaction.XaTransactionContract;
 import org.junit.jupiter.api.Nested;
@@ -21,6 +22,14 @@ class StarterOnH2Test {
 
     @Nested
     class UnknownManager extends UnknownManagerContract {
+        @Override
+        protected String createDatabase() {
+            return H2Database.inMemory();
+        }
+    }
+
+    @Nested
+    class TwoManagers extends TwoManagersContract {
         @Override
         protected String createDatabase() {
             return H2Database.inMemory();

@@ -14,6 +14,7 @@ import dev.bookpost.tests.spring.pools.SpareConnectionsContract;
 import dev.bookpost.tests.spring.transaction.CallerTransactionContract;
 import dev.bookpost.tests.spring.transaction.PlainConnectionContract;
 import dev.bookpost.tests.spring.transaction.RollbackContract;
+import dev.bookpost.tests.spring.transaction.TwoManagersContract;
 import dev.bookpost.tests.spring.transaction.UnknownManagerContract;
 import dev.bookpost.tests.spring.transaction.XaTransactionContract;
 import dev.bookpost.tests.upgrade.ReleasedTables;
@@ -43,6 +44,14 @@ abstract class StarterOnMysqlServers {
 
     @Nested
     class UnknownManager extends UnknownManagerContract {
+        @Override
+        protected String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class TwoManagers extends TwoManagersContract {
         @Override
         protected String createDatabase() {
             return server().createDatabase();

@@ -21,6 +21,7 @@ import dev.bookpost.tests.spring.transaction.CallerTransactionContract;
 import dev.bookpost.tests.spring.transaction.PlainConnectionContract;
 import dev.bookpost.tests.spring.transaction.RollbackContract;
 import dev.bookpost.tests.spring.transaction.TransactionHost;
+import dev.bookpost.tests.spring.transaction.TwoManagersContract;
 import dev.bookpost.tests.spring.transaction.UnknownManagerContract;
 import dev.bookpost.tests.spring.transaction.XaTransactionContract;
 import dev.bookpost.tests.store.StoreFixture;
@@ -52,6 +53,14 @@ class StarterOnPostgresTest {
         @Override
         protected String createDatabase() {
             return TestDatabase.createEmpty("unknown_manager");
+        }
+    }
+
+    @Nested
+    class TwoManagers extends TwoManagersContract {
+        @Override
+        protected String createDatabase() {
+            return TestDatabase.createEmpty("two_managers");
         }
     }
 

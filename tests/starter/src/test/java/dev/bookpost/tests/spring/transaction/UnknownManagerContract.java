@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -265,44 +264,6 @@ public abstract class UnknownManagerContract extends StoreFixture {
                     status.setRollbackOnly();
                 })));
 
-        assertRolledBackWithoutEmail();
-    }
-
-    /** Spring runs such a transaction on the connection of JPA's finished one. */
-    @ParameterizedTest
-    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-    void a_transaction_in_a_callback_of_jpa_sends_its_email_only_if_it_commits(boolean isListener, boolean commits)
-            throws SQLException {
-        try (TransactionHost jpa = new TransactionHost(Kind.JPA, database.url);
-                ConfigurableApplicationContext application = jpa.start(new FakeGateway())) {
-            TransactionTemplate separate = new TransactionTemplate(new DataSourceTransactionManager(jpa.pool));
-            Runnable work = () -> separate.executeWithoutResult(status -> {
-                new JdbcTemplate(jpa.pool).update("insert into shop_order values (1)");
-                application.getBean(JavaMailSender.class).send(PublicMethods.message());
-                if (!commits) {
-                    status.setRollbackOnly();
-                }
-            });
-
-            new TransactionTemplate(jpa.manager).executeWithoutResult(unused -> {
-                if (isListener) {
-                    inListener(work);
-                } else {
-                    afterCommit(work);
-                }
-            });
-
-            if (commits) {
-                assertThat(Jdbc.count(database.pool, "shop_order")).isOne();
-                assertOneEmailIsSent();
-            } else {
-                assertRolledBackWithoutEmail();
-            }
-        }
-    }
-
-    private void assertRolledBackWithoutEmail() {
-        assertThat(outbox.sendDue()).isZero();
         Eventually.until(() -> outbox.list(Set.of(MailState.DEAD), null, 1).items().stream()
                 .anyMatch(email -> email.reason() == Reason.ROLLED_BACK));
         assertThat(Jdbc.count(database.pool, "shop_order")).isZero();
