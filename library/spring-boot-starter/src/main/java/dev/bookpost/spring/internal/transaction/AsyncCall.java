@@ -85,8 +85,9 @@ public final class AsyncCall {
                 sendIf(isCommitted && watched.map(MethodTransaction::hasWritten).orElse(true)));
         if (watched.isPresent() && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc) {
             Object holder = jdbc.getConnectionHolder();
-            transactions.put(holder, watched.get());
-            outcome.thenRun(() -> transactions.remove(holder));
+            // A JDBC manager inside JPA's transaction shares its holder.
+            MethodTransaction enclosing = transactions.put(holder, watched.get());
+            outcome.thenRun(() -> transactions.compute(holder, (same, ended) -> enclosing));
         }
     }
 

@@ -13,7 +13,10 @@ import dev.bookpost.tests.spring.transaction.TransactionHost.Kind;
 import dev.bookpost.tests.store.StoreFixture;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -57,13 +62,21 @@ public abstract class TwoManagersContract extends StoreFixture {
         }
     }
 
+    @EnableAsync
+    static class Background {
+        @Async
+        public void run(Runnable work) {
+            work.run();
+        }
+    }
+
     private TransactionHost host;
     private ConfigurableApplicationContext context;
 
     @BeforeAll
     void startApplication() throws SQLException {
         host = new TransactionHost(Kind.JPA, database.url);
-        context = host.start(new FakeGateway());
+        context = host.start(new FakeGateway(), List.of(Background.class), "bookpost.outbox.dispatch=false");
     }
 
     @AfterAll
@@ -118,6 +131,23 @@ public abstract class TwoManagersContract extends StoreFixture {
         });
 
         assertThat(database.emailsTo(ANN)).isEqualTo(commits ? 1 : 0);
+    }
+
+    @Test
+    void in_an_async_method_it_still_waits_for_the_caller() {
+        FutureTask<?> method = new FutureTask<>(() -> jpa().execute(unused -> {
+            jdbcBean().executeWithoutResult(inner -> {});
+            send();
+            return null;
+        }));
+
+        jpa().executeWithoutResult(caller -> {
+            context.getBean(Background.class).run(method);
+            assertThat(method).succeedsWithin(Duration.ofMinutes(5));
+            caller.setRollbackOnly();
+        });
+
+        assertEmailIsRolledBack();
     }
 
     @ParameterizedTest
