@@ -144,7 +144,8 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
 
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-        if (failure == null && holderOfNew(transaction) instanceof ConnectionHolder holder) {
+        ConnectionHolder holder = failure == null ? holderOfNew(transaction) : null;
+        if (holder != null) {
             boolean isJdbc = holder.isSynchronizedWithTransaction(); // JPA's manager leaves that mark off
             Known outer = BY_HOLDER.get().get(holder);
             BY_HOLDER.get().put(holder, new Known(State.OPEN, isJdbc, outer));
