@@ -19,6 +19,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.TimeoutException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -245,8 +246,13 @@ public final class Chromium {
         return this;
     }
 
+    /** It is empty while one page follows another too quickly for the driver, which reports that as a timeout. */
     public String title() {
-        return DRIVER.getTitle();
+        try {
+            return DRIVER.getTitle();
+        } catch (TimeoutException e) {
+            return "";
+        }
     }
 
     /** The main button, as people do who are used to double clicks. */
