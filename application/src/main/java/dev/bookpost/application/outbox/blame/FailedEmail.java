@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox.blame;
 
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.replies.ReplyStatus;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
@@ -21,6 +22,15 @@ record FailedEmail(Mail mail, String sender, String messageKey, Failure failure,
         return sameCodeAttempts.isEmpty()
                 ? mail.readAt()
                 : sameCodeAttempts.attempts().getFirst().at();
+    }
+
+    /** The code alone does not tell: a failure to connect and a connection that breaks during the message both have 0. */
+    boolean gotThisReplyOnceBefore() {
+        String signature =
+                ReplyStatus.signature(failure.reply().code(), failure.reply().text());
+        return sameCodeAttempts.attempts().size() == 1
+                && signature.equals(ReplyStatus.signature(
+                        sameCodeAttempts.last().code(), sameCodeAttempts.last().text()));
     }
 
     /** Returns how long before this failure something happened. */

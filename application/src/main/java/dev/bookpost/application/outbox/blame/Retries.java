@@ -96,7 +96,7 @@ record Retries(MailRules rules, @Nullable Duration retryFor) {
         }
         // An email's first refusal may have been excused as part of a streak. If its second shows that it is at fault,
         // that one earlier refusal is counted now, so that spam is sent three times and not four.
-        boolean isSecond = diagnosis.email().sameCodeAttempts().attempts().size() == 1;
+        boolean isSecond = diagnosis.email().gotThisReplyOnceBefore();
         return counts && isSecond && !rules.policy().countAllFailures() && failure.outcome() instanceof Rejected refusal
                 ? rules.onOwnRejection(mail, refusal, 1)
                 : rules.onOutcome(mail, failure.outcome(), !counts);

@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The rules that span the rows of the table. {@code FailureTableTest}, in wiring, tests each row. */
@@ -71,6 +72,31 @@ class FailurePolicyTest {
 
         accept("bob@other.example", false);
         assertThat(countedOf(4)).isEqualTo(4);
+    }
+
+    @Test
+    void an_excused_refusal_counts_once_the_email_turns_out_to_be_at_fault() {
+        countedOf(4);
+        Mail excused = attempt(emailTo("ann@mail.example"), DENIED);
+        accept("bob@other.example", false);
+
+        assertThat(excused.progress().attempts()).isZero();
+        assertThat(attempt(excused, DENIED).progress().attempts()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, Cannot connect to mail.example:25: timed out, DATA: timed out",
+        "0, MAIL FROM shop@mail.example: timed out, DATA: timed out",
+        "554, Cannot connect to mail.example:25: 554 No service here, 554 Rejected as spam"
+    })
+    void but_an_outage_with_the_same_code_does_not(int code, String outage, String refusal) {
+        Mail delayed = attempt(emailTo("ann@mail.example"), new SendOutcome.Unreachable(new Reply(code, outage)));
+        accept("bob@other.example", false);
+
+        Mail refused = attempt(delayed, new Rejected(new Reply(code, refusal), null, false, false));
+
+        assertThat(refused.progress().attempts()).isOne();
     }
 
     @Test
