@@ -1,6 +1,8 @@
 package dev.bookpost.application.outbox.blame;
 
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.replies.MailFrom;
 import dev.bookpost.domain.outbox.replies.ReplyStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,13 +26,23 @@ record FailedEmail(Mail mail, String sender, String messageKey, Failure failure,
                 : sameCodeAttempts.attempts().getFirst().at();
     }
 
-    /** The code alone does not tell: a failure to connect and a connection that breaks during the message both have 0. */
+    /**
+     * Whether the email itself has been refused like this once before. The code alone does not tell: an outage or a quota can have the same
+     * one, and every failure without a reply has 0.
+     */
     boolean gotThisReplyOnceBefore() {
-        String signature =
-                ReplyStatus.signature(failure.reply().code(), failure.reply().text());
-        return sameCodeAttempts.attempts().size() == 1
-                && signature.equals(ReplyStatus.signature(
-                        sameCodeAttempts.last().code(), sameCodeAttempts.last().text()));
+        if (sameCodeAttempts.attempts().size() != 1) {
+            return false;
+        }
+        Reply earlier = new Reply(
+                sameCodeAttempts.last().code(), sameCodeAttempts.last().text());
+        return !ReplyStatus.endedBeforeEmail(earlier)
+                && !MailFrom.failedIn(earlier)
+                && signatureOf(earlier).equals(signatureOf(failure.reply()));
+    }
+
+    private static String signatureOf(Reply reply) {
+        return ReplyStatus.signature(reply.code(), reply.text());
     }
 
     /** Returns how long before this failure something happened. */

@@ -88,13 +88,26 @@ class FailurePolicyTest {
     @CsvSource({
         "0, Cannot connect to mail.example:25: timed out, DATA: timed out",
         "0, MAIL FROM shop@mail.example: timed out, DATA: timed out",
-        "554, Cannot connect to mail.example:25: 554 No service here, 554 Rejected as spam"
+        "554, Cannot connect to mail.example:25: 554 Transaction failed, 554 Transaction failed",
+        "554, MAIL FROM shop@mail.example: 554 Transaction failed, 554 Transaction failed"
     })
     void but_an_outage_with_the_same_code_does_not(int code, String outage, String refusal) {
         Mail delayed = attempt(emailTo("ann@mail.example"), new SendOutcome.Unreachable(new Reply(code, outage)));
         accept("bob@other.example", false);
 
         Mail refused = attempt(delayed, new Rejected(new Reply(code, refusal), null, false, false));
+
+        assertThat(refused.progress().attempts()).isOne();
+    }
+
+    @Test
+    void nor_does_a_quota() {
+        Reply quota = new Reply(550, "550 5.4.5 Daily limit exceeded");
+        Mail delayed = attempt(
+                emailTo("ann@mail.example"), new Rejected(quota, null, false, false, RejectionCause.QUOTA, false));
+        accept("bob@other.example", false);
+
+        Mail refused = attempt(delayed, new Rejected(new Reply(550, "550 Rejected as spam"), null, false, false));
 
         assertThat(refused.progress().attempts()).isOne();
     }
