@@ -58,6 +58,7 @@ public final class TransactionStates implements BeanPostProcessor, TransactionEx
     private record Known(
             State state, boolean isJdbc, @Nullable Known outer) {}
 
+    /** Spring binds transactions to threads, and no parameter leads from its listeners to {@code JavaMailSender.send}. */
     private static final ThreadLocal<Map<Object, Known>> BY_HOLDER = ThreadLocal.withInitial(WeakHashMap::new);
 
     /** The commits and rollbacks that this thread is in, innermost first. */
