@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What staff do at a real browser. */
-@Tag("slow")
+@Tag("full")
+@Tag("studio")
 class StaffBrowserTest {
 
     private static final Client OPERATOR = Program.staff("staff-operator@mail.example", "OPERATOR");

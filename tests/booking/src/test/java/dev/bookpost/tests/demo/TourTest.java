@@ -74,6 +74,8 @@ class TourTest {
 
     @Test
     @Timeout(400)
+    @Tag("full")
+    @Tag("studio")
     void the_printed_link_works_after_a_restart_during_the_outage_but_not_under_serve(@TempDir Path directory)
             throws IOException {
         String oldLink;

@@ -20,8 +20,14 @@ class PackagedContractsTest {
 
     @Test
     void on_h2() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(
-                folder, "store.H2Test", "operations.OperationsOnH2Test", "resend.ResendingOnH2Test");
+        PackagedContracts.assertPass(folder, "store.H2Test", "operations.OperationsOnH2Test");
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("databases")
+    void resending_on_h2() throws IOException, InterruptedException {
+        PackagedContracts.assertPass(folder, "resend.ResendingOnH2Test");
     }
 
     /** Our copy of jOOQ reads the application's file too, by reflection. */

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No transaction deletes or moves more contents than MySQL's Group Replication would take. PostgreSQL logs no deleted contents. */
-@Tag("slow")
+@Tag("full")
+@Tag("resend")
 public abstract class DeletionSizeContract extends StoreFixture {
 
     private static final int EMAILS = 40;

@@ -170,7 +170,8 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("full")
+    @Tag("resend")
     void a_search_finds_the_losses_behind_ten_thousand_newer_ones() {
         outbox = builder().keepSubjects(true).build();
         List<UUID> receipts = IntStream.range(0, 5)

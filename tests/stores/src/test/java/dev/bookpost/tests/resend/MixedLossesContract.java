@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -52,15 +53,26 @@ public abstract class MixedLossesContract extends LargeIncidentContract {
     private List<Shown> shown;
     private int today;
 
-    /** Add others with {@code -Dlosses.seeds=N}. */
-    static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("losses.seeds", 2));
+    @Test
+    @Tag("slow")
+    void every_loss_is_open_repaired_or_dismissed_and_each_count_equals_its_list() {
+        runWithSeed(0);
     }
 
-    @Tag("slow")
+    /** Add others with {@code -Dlosses.seeds=N}. */
+    static LongStream otherSeeds() {
+        return LongStream.range(1, Long.getLong("losses.seeds", 2));
+    }
+
+    @Tag("full")
+    @Tag("resend")
     @ParameterizedTest
-    @MethodSource("seeds")
-    void every_loss_is_open_repaired_or_dismissed_and_each_count_equals_its_list(long seed) {
+    @MethodSource("otherSeeds")
+    void the_counts_equal_their_lists_with_other_seeds(long seed) {
+        runWithSeed(seed);
+    }
+
+    private void runWithSeed(long seed) {
         random = new Random(seed);
         model = new LossModel();
         shown = new ArrayList<>();

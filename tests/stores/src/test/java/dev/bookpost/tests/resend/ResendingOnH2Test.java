@@ -34,7 +34,6 @@ class ResendingOnH2Test {
     }
 
     @Nested
-    @Tag("slow")
     class DeletionSize extends DeletionSizeContract {
         @Override
         protected String createDatabase() {

@@ -34,7 +34,8 @@ import org.simplejavamail.api.email.Email;
  * A newcomer on a phone goes from the studio's own site to all dates of a course, on six Tuesdays from 9 March. With
  * {@code -Dpictures=FOLDER} it saves the pages.
  */
-@Tag("slow")
+@Tag("full")
+@Tag("studio")
 class CourseBrowserTest {
 
     private static final int FIRST = 8 * 24 + 18;

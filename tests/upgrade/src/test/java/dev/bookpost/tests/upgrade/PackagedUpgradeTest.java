@@ -8,13 +8,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tables of earlier releases, with the packaged library. See {@link PackagedContracts}. */
-@Tag("slow")
 class PackagedUpgradeTest {
 
     @TempDir
     Path folder;
 
     @Test
+    @Tag("full")
+    @Tag("databases")
     void on_h2() throws IOException, InterruptedException {
         PackagedContracts.assertPass(folder, "upgrade.ReleasedLibraryOnH2Test");
     }
