@@ -59,9 +59,9 @@ public abstract class MixedLossesContract extends LargeIncidentContract {
         runWithSeed(0);
     }
 
-    /** Add others with {@code -Dlosses.seeds=N}. */
+    /** For the seeds 1 to N, add {@code -Dlosses.seeds=N} to {@code --part resend}. */
     static LongStream otherSeeds() {
-        return LongStream.range(1, Long.getLong("losses.seeds", 2));
+        return LongStream.rangeClosed(1, Long.getLong("losses.seeds", 1));
     }
 
     @Tag("full")
