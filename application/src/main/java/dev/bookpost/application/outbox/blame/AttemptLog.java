@@ -4,6 +4,7 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.replies.MailFrom;
 import dev.bookpost.domain.outbox.replies.ReplyStatus;
 import java.time.Instant;
 import java.util.List;
@@ -82,9 +83,21 @@ record AttemptLog(List<Attempt> attempts) {
                 .orElse(longer);
     }
 
-    AttemptLog withCode(int code) {
-        return new AttemptLog(
-                attempts.stream().filter(line -> line.code() == code).toList());
+    /**
+     * Returns the attempts that got this reply. The code alone does not tell: a quota and a spam filter can both answer
+     * {@code 550}. Nor do the words, because a server can refuse a connection, a sender and a message in the same ones.
+     */
+    AttemptLog withReply(Reply reply) {
+        return new AttemptLog(attempts.stream()
+                .filter(line -> isSame(new Reply(line.code(), line.text()), reply))
+                .toList());
+    }
+
+    private static boolean isSame(Reply one, Reply other) {
+        return ReplyStatus.endedBeforeEmail(one) == ReplyStatus.endedBeforeEmail(other)
+                && MailFrom.failedIn(one) == MailFrom.failedIn(other)
+                && ReplyStatus.signature(one.code(), one.text())
+                        .equals(ReplyStatus.signature(other.code(), other.text()));
     }
 
     boolean isEmpty() {

@@ -136,7 +136,7 @@ final class Blame {
      * Whether another email has been accepted since this one first got the reply. That shows that the provider works.
      */
     private static boolean wasAnotherEmailAccepted(FailedEmail email, Streak streak) {
-        return !email.firstGotCodeAt().isAfter(streak.acceptedAt());
+        return !email.firstGotReplyAt().isAfter(streak.acceptedAt());
     }
 
     /**
@@ -146,7 +146,7 @@ final class Blame {
      */
     private static boolean isAcceptanceRecentEnough(FailedEmail email, Streak sender) {
         return email.failure().kind().inARow > 1
-                || email.sameCodeAttempts().wasLastTriedAtOrBefore(sender.acceptedAt());
+                || email.sameReplyAttempts().wasLastTriedAtOrBefore(sender.acceptedAt());
     }
 
     /**
@@ -182,9 +182,9 @@ final class Blame {
         FailureKind kind = email.failure().kind();
         return retries.canCount(kind)
                 && kind != FailureKind.GREYLISTING // uncounted at first even without an outage
-                && email.sameCodeAttempts().attempts().size()
+                && email.sameReplyAttempts().attempts().size()
                         > email.mail().progress().attempts()
-                && !email.sameCodeAttempts().wasLastTriedAtOrBefore(sender.lastAcceptanceEndedAt());
+                && !email.sameReplyAttempts().wasLastTriedAtOrBefore(sender.lastAcceptanceEndedAt());
     }
 
     /**

@@ -54,7 +54,7 @@ final class Streak {
         if (email.failure().stage() == Stage.RCPT && refusedAtRcpt.size() < MAX_LENGTH) {
             refusedAtRcpt.add(mail.id());
         }
-        if (!email.firstGotCodeAt().isAfter(acceptedAt)) {
+        if (!email.firstGotReplyAt().isAfter(acceptedAt)) {
             return acceptedAt;
         }
         SequencedMap<String, Entry> alike = entries.computeIfAbsent(kind, absent -> new LinkedHashMap<>());
@@ -67,7 +67,7 @@ final class Streak {
         if (alike.size() > MAX_LENGTH) {
             alike.pollFirstEntry();
         }
-        return startedAt.merge(kind, email.firstGotCodeAt(), (one, other) -> one.isBefore(other) ? one : other);
+        return startedAt.merge(kind, email.firstGotReplyAt(), (one, other) -> one.isBefore(other) ? one : other);
     }
 
     void forgetBefore(Instant time) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The rules that span the rows of the table. {@code FailureTableTest}, in wiring, tests each row. */
 class FailurePolicyTest {
@@ -110,6 +111,31 @@ class FailurePolicyTest {
         Mail refused = attempt(delayed, new Rejected(new Reply(550, "550 Rejected as spam"), null, false, false));
 
         assertThat(refused.progress().attempts()).isOne();
+    }
+
+    static Stream<SendOutcome> earlierOutages() {
+        return Stream.of(
+                new SendOutcome.Unreachable(new Reply(554, "Cannot connect to mail.example:25: 554 No")),
+                new SendOutcome.Unreachable(new Reply(554, "MAIL FROM shop@mail.example: 554 No")),
+                new Rejected(new Reply(554, "554 Quota exceeded"), null, false, false, RejectionCause.QUOTA, false));
+    }
+
+    @ParameterizedTest
+    @MethodSource("earlierOutages")
+    void an_email_waits_out_a_second_outage_that_has_the_same_code(SendOutcome earlier) {
+        SendOutcome refused = new Rejected(REPLY, null, false, false);
+        List<Mail> backlog =
+                Stream.generate(() -> emailTo("bob@mail.example")).limit(3).toList();
+        Mail mail = attempt(emailTo("ann@mail.example"), earlier);
+        accept("cat@other.example", false);
+        backlog.forEach(other -> attempt(other, refused));
+
+        for (int tries = 0; tries < 3; tries++) {
+            mail = attempt(mail, refused);
+        }
+
+        assertThat(mail.progress().state()).isEqualTo(MailState.PENDING);
+        assertThat(mail.progress().attempts()).isZero();
     }
 
     @Test
