@@ -83,6 +83,11 @@ record AttemptLog(List<Attempt> attempts) {
                 .orElse(longer);
     }
 
+    AttemptLog withCode(int code) {
+        return new AttemptLog(
+                attempts.stream().filter(line -> line.code() == code).toList());
+    }
+
     /**
      * Returns the attempts that got this reply. The code alone does not tell: a quota and a spam filter can both answer
      * {@code 550}. Nor do the words, because a server can refuse a connection, a sender and a message in the same ones.

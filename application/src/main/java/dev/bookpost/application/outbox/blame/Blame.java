@@ -146,7 +146,7 @@ final class Blame {
      */
     private static boolean isAcceptanceRecentEnough(FailedEmail email, Streak sender) {
         return email.failure().kind().inARow > 1
-                || email.sameReplyAttempts().wasLastTriedAtOrBefore(sender.acceptedAt());
+                || email.sameCodeAttempts().wasLastTriedAtOrBefore(sender.acceptedAt());
     }
 
     /**
@@ -182,9 +182,9 @@ final class Blame {
         FailureKind kind = email.failure().kind();
         return retries.canCount(kind)
                 && kind != FailureKind.GREYLISTING // uncounted at first even without an outage
-                && email.sameReplyAttempts().attempts().size()
+                && email.sameCodeAttempts().attempts().size()
                         > email.mail().progress().attempts()
-                && !email.sameReplyAttempts().wasLastTriedAtOrBefore(sender.lastAcceptanceEndedAt());
+                && !email.sameCodeAttempts().wasLastTriedAtOrBefore(sender.lastAcceptanceEndedAt());
     }
 
     /**

@@ -8,19 +8,38 @@ import org.jspecify.annotations.NullMarked;
 /**
  * An email whose attempt has just failed, with what {@link Blame} needs to judge it.
  *
+ * <p>Only an earlier attempt with the same reply is evidence against it. To excuse it, the same code is enough, because
+ * an outage can have several wordings.
+ *
  * @param mail its {@code readAt} is the time of the failure
  * @param messageKey identifies it in a streak. A message to three recipients is three emails, which share this key if
  *     they fail after the message: one piece of spam must not look like a streak of three
- * @param sameReplyAttempts its earlier attempts at this provider that got the same reply
+ * @param sameCodeAttempts its earlier attempts at this provider that got the same reply code
  */
 @NullMarked
-record FailedEmail(Mail mail, String sender, String messageKey, Failure failure, AttemptLog sameReplyAttempts) {
+record FailedEmail(Mail mail, String sender, String messageKey, Failure failure, AttemptLog sameCodeAttempts) {
+
+    /** Returns when it first got this reply code, as far as its log goes back. */
+    Instant firstGotCodeAt() {
+        return startOf(sameCodeAttempts);
+    }
 
     /** Returns when it first got this reply, as far as its log goes back. */
     Instant firstGotReplyAt() {
-        return sameReplyAttempts.isEmpty()
-                ? mail.readAt()
-                : sameReplyAttempts.attempts().getFirst().at();
+        return startOf(sameReplyAttempts());
+    }
+
+    /** Whether it has got this code once before, and that was the same reply. */
+    boolean gotThisReplyOnceBefore() {
+        return sameCodeAttempts.attempts().size() == 1 && !sameReplyAttempts().isEmpty();
+    }
+
+    private AttemptLog sameReplyAttempts() {
+        return sameCodeAttempts.withReply(failure.reply());
+    }
+
+    private Instant startOf(AttemptLog log) {
+        return log.isEmpty() ? mail.readAt() : log.attempts().getFirst().at();
     }
 
     /** Returns how long before this failure something happened. */

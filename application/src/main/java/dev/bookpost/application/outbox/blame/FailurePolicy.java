@@ -257,9 +257,9 @@ public final class FailurePolicy {
         String messageKey = failure.stage() == Stage.MESSAGE
                 ? PayloadFields.messageOf(decrypt.apply(mail))
                 : mail.id().toString();
-        AttemptLog sameReply = logOf(mail).withReply(failure.reply());
-        Duration failingFor = sameReply.isEmpty() ? Duration.ZERO : Retries.failingFor(mail);
-        return new FailedEmail(mail, attempt.sender(), messageKey, failure.afterFailingFor(failingFor), sameReply);
+        AttemptLog sameCode = logOf(mail).withCode(failure.reply().code());
+        Duration failingFor = sameCode.isEmpty() ? Duration.ZERO : Retries.failingFor(mail);
+        return new FailedEmail(mail, attempt.sender(), messageKey, failure.afterFailingFor(failingFor), sameCode);
     }
 
     private synchronized void onAccepted(Attempted attempt) {

@@ -38,7 +38,7 @@ final class ReplyHistory {
         seenAt = email.mail().readAt();
         Instant minuteAgo = seenAt.minus(Backoff.MINUTE);
         hasPersistedForAMinute |= acceptedOnRetryAt.isBefore(minuteAgo)
-                && (email.firstGotReplyAt().isBefore(minuteAgo) || streakSince.isBefore(minuteAgo));
+                && (email.firstGotCodeAt().isBefore(minuteAgo) || streakSince.isBefore(minuteAgo));
     }
 
     /**
@@ -61,7 +61,7 @@ final class ReplyHistory {
     boolean excuses(FailedEmail email, Instant acceptedAt) {
         Instant minuteLater = acceptedOnRetryAt.plus(Backoff.MINUTE);
         return acceptedOnRetryCount >= Streak.SEVERAL
-                ? minuteLater.isAfter(email.firstGotReplyAt())
-                : acceptedOnRetryAt.isAfter(email.firstGotReplyAt()) && minuteLater.isAfter(acceptedAt);
+                ? minuteLater.isAfter(email.firstGotCodeAt())
+                : acceptedOnRetryAt.isAfter(email.firstGotCodeAt()) && minuteLater.isAfter(acceptedAt);
     }
 }

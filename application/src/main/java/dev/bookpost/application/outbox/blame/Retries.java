@@ -82,7 +82,7 @@ record Retries(MailRules rules, @Nullable Duration retryFor) {
         Mail mail = diagnosis
                 .email()
                 .mail()
-                .withLog(diagnosis.email().sameReplyAttempts().attempts());
+                .withLog(diagnosis.email().sameCodeAttempts().attempts());
         Failure failure = diagnosis.failure();
         boolean counts = diagnosis.isOwnFault() && canCount(failure.kind());
         if (failure.kind() == FailureKind.LOST_REPLY) {
@@ -96,7 +96,7 @@ record Retries(MailRules rules, @Nullable Duration retryFor) {
         }
         // An email's first refusal may have been excused as part of a streak. If its second shows that it is at fault,
         // that one earlier refusal is counted now, so that spam is sent three times and not four.
-        boolean isSecond = diagnosis.email().sameReplyAttempts().attempts().size() == 1;
+        boolean isSecond = diagnosis.email().gotThisReplyOnceBefore();
         return counts && isSecond && !rules.policy().countAllFailures() && failure.outcome() instanceof Rejected refusal
                 ? rules.onOwnRejection(mail, refusal, 1)
                 : rules.onOutcome(mail, failure.outcome(), !counts);
@@ -105,7 +105,7 @@ record Retries(MailRules rules, @Nullable Duration retryFor) {
     /** Returns the delay after a failure that did not count. A breaker may hold the email for longer when it returns. */
     private Duration delayAfter(Diagnosis diagnosis, MailProgress byDomain) {
         FailureKind kind = diagnosis.failure().kind();
-        Duration failingFor = diagnosis.email().timeSince(diagnosis.email().firstGotReplyAt());
+        Duration failingFor = diagnosis.email().timeSince(diagnosis.email().firstGotCodeAt());
         if (kind == FailureKind.GREYLISTING) {
             return byDomain.state() == MailState.PENDING ? byDomain.delay() : Backoff.HOUR;
         }

@@ -29,9 +29,12 @@ class FailurePolicyTest {
     private static final Reply REPLY = new Reply(554, "554 No");
     private static final SendOutcome DENIED = new Rejected(REPLY, null, false, false, RejectionCause.OTHER, true);
 
-    private final FailurePolicy policy =
-            new FailurePolicy(new FailurePolicy.Setup(OutboxOptions.DEFAULT.rules(), null), mail -> mail, () -> 0);
+    private FailurePolicy policy = newPolicy();
     private Instant now = Instant.EPOCH;
+
+    private static FailurePolicy newPolicy() {
+        return new FailurePolicy(new FailurePolicy.Setup(OutboxOptions.DEFAULT.rules(), null), mail -> mail, () -> 0);
+    }
 
     private Mail emailTo(String recipient) {
         UUID id = UUID.randomUUID();
@@ -136,6 +139,35 @@ class FailurePolicyTest {
 
         assertThat(mail.progress().state()).isEqualTo(MailState.PENDING);
         assertThat(mail.progress().attempts()).isZero();
+    }
+
+    private static SendOutcome refusal(int code, String text) {
+        return new Rejected(new Reply(code, text), null, false, false);
+    }
+
+    @Test
+    void one_acceptance_counts_once_against_an_email_whose_server_error_has_two_wordings() {
+        SendOutcome first = refusal(451, "451 4.3.0 Queue file write error");
+        SendOutcome second = refusal(451, "451 4.3.5 Server configuration problem");
+        Mail mail = attempt(attempt(emailTo("ann@mail.example"), first), second);
+        accept("bob@other.example", false);
+
+        assertThat(attempt(attempt(mail, first), second).progress().attempts()).isOne();
+    }
+
+    @Test
+    void an_outage_is_still_known_after_a_restart_if_its_wording_changes() {
+        SendOutcome broken = refusal(0, "DATA: Broken pipe");
+        attempt(emailTo("bob@mail.example"), broken);
+        attempt(emailTo("cat@mail.example"), broken);
+        Mail excused = attempt(emailTo("ann@mail.example"), broken);
+
+        policy = newPolicy();
+
+        assertThat(attempt(excused, refusal(0, "DATA: Connection reset"))
+                        .progress()
+                        .attempts())
+                .isZero();
     }
 
     @Test
