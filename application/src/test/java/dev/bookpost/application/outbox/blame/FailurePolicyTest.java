@@ -36,6 +36,10 @@ class FailurePolicyTest {
         return new FailurePolicy(new FailurePolicy.Setup(OutboxOptions.DEFAULT.rules(), null), mail -> mail, () -> 0);
     }
 
+    private static SendOutcome refusal(int code, String text) {
+        return new Rejected(new Reply(code, text), null, false, false);
+    }
+
     private Mail emailTo(String recipient) {
         UUID id = UUID.randomUUID();
         MailProgress progress = new MailProgress(MailState.SENDING, null, id, Duration.ZERO, 0, null, false);
@@ -95,11 +99,11 @@ class FailurePolicyTest {
         "554, Cannot connect to mail.example:25: 554 Transaction failed, 554 Transaction failed",
         "554, MAIL FROM shop@mail.example: 554 Transaction failed, 554 Transaction failed"
     })
-    void but_an_outage_with_the_same_code_does_not(int code, String outage, String refusal) {
+    void but_an_outage_with_the_same_code_does_not(int code, String outage, String text) {
         Mail delayed = attempt(emailTo("ann@mail.example"), new SendOutcome.Unreachable(new Reply(code, outage)));
         accept("bob@other.example", false);
 
-        Mail refused = attempt(delayed, new Rejected(new Reply(code, refusal), null, false, false));
+        Mail refused = attempt(delayed, refusal(code, text));
 
         assertThat(refused.progress().attempts()).isOne();
     }
@@ -111,7 +115,7 @@ class FailurePolicyTest {
                 emailTo("ann@mail.example"), new Rejected(quota, null, false, false, RejectionCause.QUOTA, false));
         accept("bob@other.example", false);
 
-        Mail refused = attempt(delayed, new Rejected(new Reply(550, "550 Rejected as spam"), null, false, false));
+        Mail refused = attempt(delayed, refusal(550, "550 Rejected as spam"));
 
         assertThat(refused.progress().attempts()).isOne();
     }
@@ -126,7 +130,7 @@ class FailurePolicyTest {
     @ParameterizedTest
     @MethodSource("earlierOutages")
     void an_email_waits_out_a_second_outage_that_has_the_same_code(SendOutcome earlier) {
-        SendOutcome refused = new Rejected(REPLY, null, false, false);
+        SendOutcome refused = refusal(554, "554 No");
         List<Mail> backlog =
                 Stream.generate(() -> emailTo("bob@mail.example")).limit(3).toList();
         Mail mail = attempt(emailTo("ann@mail.example"), earlier);
@@ -139,10 +143,6 @@ class FailurePolicyTest {
 
         assertThat(mail.progress().state()).isEqualTo(MailState.PENDING);
         assertThat(mail.progress().attempts()).isZero();
-    }
-
-    private static SendOutcome refusal(int code, String text) {
-        return new Rejected(new Reply(code, text), null, false, false);
     }
 
     @Test
