@@ -67,7 +67,7 @@ final class Blame {
         Verdict verdict = verdictOn(email, sender, reply);
         boolean isShared = verdict == Verdict.SHARED && failure.scope() != Scope.EMAIL;
         boolean wereOthersAccepted = streakSince.isBefore(provider.acceptedAt());
-        boolean isOutage = isShared && !wereOthersAccepted && !wasAnotherEmailAccepted(email, provider);
+        boolean isOutage = isShared && !wereOthersAccepted && !provider.hasAcceptanceSince(email);
         boolean hasLasted = email.timeSince(streakSince)
                         .multipliedBy(2)
                         .compareTo(retries.rules().retryDelay())
@@ -116,7 +116,7 @@ final class Blame {
         if (email.failure().stage() == Stage.MAIL) {
             return false; // the server had seen only the sender, so nothing else about the email can be the cause
         }
-        return wasAnotherEmailAccepted(email, sender)
+        return sender.hasAcceptanceSince(email)
                 ? isAcceptanceRecentEnough(email, sender) && !doNewerEmailsFailToo(email, sender)
                 : failsAlone(email, sender) && !wasExcusedInThisStreak(email, sender);
     }
@@ -133,14 +133,7 @@ final class Blame {
     }
 
     /**
-     * Whether another email has been accepted since this one first got the reply. That shows that the provider works.
-     */
-    private static boolean wasAnotherEmailAccepted(FailedEmail email, Streak streak) {
-        return !email.firstGotReplyAt().isAfter(streak.acceptedAt());
-    }
-
-    /**
-     * Whether that acceptance is still evidence against the email. For a reply such as {@code 554}, any acceptance
+     * Whether the latest acceptance is still evidence against the email. For a reply such as {@code 554}, any acceptance
      * since its first refusal is. But {@code 421 4.3.0} says that the server is at fault, so the email is blamed only
      * if another was accepted since its previous attempt.
      */
@@ -155,10 +148,7 @@ final class Blame {
      */
     private static boolean doNewerEmailsFailToo(FailedEmail email, Streak sender) {
         FailureKind kind = email.failure().kind();
-        long newer = sender.failuresOf(kind).stream()
-                .filter(other -> other.queuedAt().isAfter(sender.acceptedAt()))
-                .count();
-        return newer >= kind.inARow;
+        return sender.newerOf(kind) >= kind.inARow;
     }
 
     /**
@@ -176,13 +166,14 @@ final class Blame {
     /**
      * Whether the email has had a refusal that did not count, and nothing was accepted since. A process that restarts
      * during an outage has forgotten the streak, and would blame the first two emails again. But an email whose log has
-     * more refusals than it has used attempts shows that the outage had been recognised.
+     * more refusals than it has used attempts shows that the outage had been recognised. Refusals from before
+     * the latest acceptance are left out, because their outage is over.
      */
     private boolean wasExcusedInThisStreak(FailedEmail email, Streak sender) {
         FailureKind kind = email.failure().kind();
         return retries.canCount(kind)
                 && kind != FailureKind.GREYLISTING // uncounted at first even without an outage
-                && email.sameCodeAttempts().attempts().size()
+                && email.sameCodeAttempts().countAfter(sender.acceptedAt())
                         > email.mail().progress().attempts()
                 && !email.sameCodeAttempts().wasLastTriedAtOrBefore(sender.lastAcceptanceEndedAt());
     }

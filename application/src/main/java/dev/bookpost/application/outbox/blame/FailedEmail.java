@@ -15,9 +15,10 @@ import org.jspecify.annotations.NullMarked;
  * @param messageKey identifies it in a streak. A message to three recipients is three emails, which share this key if
  *     they fail after the message: one piece of spam must not look like a streak of three
  * @param sameCodeAttempts its earlier attempts at this provider that got the same reply code
+ * @param sameReplyAttempts those of them that got {@link AttemptLog#withReply the same reply}
  */
 @NullMarked
-record FailedEmail(Mail mail, String sender, String messageKey, Failure failure, AttemptLog sameCodeAttempts) {
+record FailedEmail(Mail mail, String sender, String messageKey, Failure failure, AttemptLog sameCodeAttempts, AttemptLog sameReplyAttempts) {
 
     /** Returns when it first got this reply code, as far as its log goes back. */
     Instant firstGotCodeAt() {
@@ -26,16 +27,12 @@ record FailedEmail(Mail mail, String sender, String messageKey, Failure failure,
 
     /** Returns when it first got this reply, as far as its log goes back. */
     Instant firstGotReplyAt() {
-        return startOf(sameReplyAttempts());
+        return startOf(sameReplyAttempts);
     }
 
     /** Whether it has got this code once before, and that was the same reply. */
     boolean gotThisReplyOnceBefore() {
-        return sameCodeAttempts.attempts().size() == 1 && !sameReplyAttempts().isEmpty();
-    }
-
-    private AttemptLog sameReplyAttempts() {
-        return sameCodeAttempts.withReply(failure.reply());
+        return sameCodeAttempts.attempts().size() == 1 && !sameReplyAttempts.isEmpty();
     }
 
     private Instant startOf(AttemptLog log) {

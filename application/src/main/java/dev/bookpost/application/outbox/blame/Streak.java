@@ -28,7 +28,11 @@ final class Streak {
     /** The number from which similar events are no longer taken for a coincidence. */
     static final int SEVERAL = 3;
 
-    /** How many messages are remembered for each kind. No rule needs a longer streak. */
+    /**
+     * How many messages are remembered for each kind. No rule needs a longer streak. Those that were queued before the
+     * last acceptance and those after it each have this limit, so that a backlog cannot displace the {@link #newerOf
+     * newer ones}.
+     */
     static final int MAX_LENGTH = 20;
 
     /** A message's latest failure. The times are by the database's clock. */
@@ -44,7 +48,7 @@ final class Streak {
     private Instant lastAcceptanceEndedAt = Instant.MIN;
 
     /**
-     * Adds a failure, unless the email was already failing at the last acceptance.
+     * Adds a failure, unless another email {@link #hasAcceptanceSince has been accepted} while this one was failing.
      *
      * @return when the streak of this kind began, or the time of the last acceptance if the failure was not added
      */
@@ -54,7 +58,7 @@ final class Streak {
         if (email.failure().stage() == Stage.RCPT && refusedAtRcpt.size() < MAX_LENGTH) {
             refusedAtRcpt.add(mail.id());
         }
-        if (!email.firstGotReplyAt().isAfter(acceptedAt)) {
+        if (hasAcceptanceSince(email)) {
             return acceptedAt;
         }
         SequencedMap<String, Entry> alike = entries.computeIfAbsent(kind, absent -> new LinkedHashMap<>());
@@ -62,12 +66,22 @@ final class Streak {
             startedAt.remove(kind);
         }
         latestDomain = mail.recipientDomain();
-        alike.putLast(
-                email.messageKey(), new Entry(mail.id(), mail.recipient(), latestDomain, mail.dueAt(), mail.readAt()));
-        if (alike.size() > MAX_LENGTH) {
-            alike.pollFirstEntry();
+        Entry entry = new Entry(mail.id(), mail.recipient(), latestDomain, mail.dueAt(), mail.readAt());
+        alike.putLast(email.messageKey(), entry);
+        List<Entry> group = alike.values().stream()
+                .filter(other -> isNewer(other) == isNewer(entry))
+                .toList();
+        if (group.size() > MAX_LENGTH) {
+            alike.values().remove(group.getFirst());
         }
         return startedAt.merge(kind, email.firstGotReplyAt(), (one, other) -> one.isBefore(other) ? one : other);
+    }
+
+    /**
+     * Whether another email has been accepted since this one first got its reply. That shows that the provider works.
+     */
+    boolean hasAcceptanceSince(FailedEmail email) {
+        return !email.firstGotReplyAt().isAfter(acceptedAt);
     }
 
     void forgetBefore(Instant time) {
@@ -115,5 +129,14 @@ final class Streak {
     List<Entry> failuresOf(FailureKind kind) {
         SequencedMap<String, Entry> alike = entries.get(kind);
         return alike == null ? List.of() : List.copyOf(alike.values());
+    }
+
+    /** Returns how many of the messages with this kind of failure were queued after the last acceptance. */
+    long newerOf(FailureKind kind) {
+        return failuresOf(kind).stream().filter(this::isNewer).count();
+    }
+
+    private boolean isNewer(Entry entry) {
+        return entry.queuedAt().isAfter(acceptedAt);
     }
 }

@@ -23,11 +23,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules that span the rows of the table. {@code FailureTableTest}, in wiring, tests each row. */
 class FailurePolicyTest {
     private static final Reply REPLY = new Reply(554, "554 No");
     private static final SendOutcome DENIED = new Rejected(REPLY, null, false, false, RejectionCause.OTHER, true);
+    private static final String REFUSED = "554 Message rejected: Not allowed";
 
     private FailurePolicy policy = newPolicy();
     private Instant now = Instant.EPOCH;
@@ -38,6 +40,10 @@ class FailurePolicyTest {
 
     private static SendOutcome refusal(int code, String text) {
         return new Rejected(new Reply(code, text), null, false, false);
+    }
+
+    private static SendOutcome quota(int code, String text) {
+        return new Rejected(new Reply(code, text), null, false, false, RejectionCause.QUOTA, false);
     }
 
     private Mail emailTo(String recipient) {
@@ -110,9 +116,7 @@ class FailurePolicyTest {
 
     @Test
     void nor_does_a_quota() {
-        Reply quota = new Reply(550, "550 5.4.5 Daily limit exceeded");
-        Mail delayed = attempt(
-                emailTo("ann@mail.example"), new Rejected(quota, null, false, false, RejectionCause.QUOTA, false));
+        Mail delayed = attempt(emailTo("ann@mail.example"), quota(550, "550 5.4.5 Daily limit exceeded"));
         accept("bob@other.example", false);
 
         Mail refused = attempt(delayed, refusal(550, "550 Rejected as spam"));
@@ -122,15 +126,30 @@ class FailurePolicyTest {
 
     static Stream<SendOutcome> earlierOutages() {
         return Stream.of(
-                new SendOutcome.Unreachable(new Reply(554, "Cannot connect to mail.example:25: 554 No")),
-                new SendOutcome.Unreachable(new Reply(554, "MAIL FROM shop@mail.example: 554 No")),
-                new Rejected(new Reply(554, "554 Quota exceeded"), null, false, false, RejectionCause.QUOTA, false));
+                new SendOutcome.Unreachable(new Reply(554, "Cannot connect to mail.example:25: " + REFUSED)),
+                new SendOutcome.Unreachable(new Reply(554, "MAIL FROM shop@mail.example: " + REFUSED)),
+                quota(554, "554 Quota exceeded"),
+                quota(554, "554 5.4.5 Message rejected: Daily limit exceeded"),
+                quota(554, "554 Message rejected: Sending suspended for this account"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("earlierOutages")
+    void an_outage_that_is_over_does_not_excuse_spam(SendOutcome earlier) {
+        Mail mail = attempt(emailTo("ann@mail.example"), earlier);
+        accept("bob@other.example", false);
+
+        for (int tries = 0; tries < 3; tries++) {
+            mail = attempt(mail, refusal(554, REFUSED));
+        }
+
+        assertThat(mail.progress().state()).isEqualTo(MailState.DEAD);
     }
 
     @ParameterizedTest
     @MethodSource("earlierOutages")
     void an_email_waits_out_a_second_outage_that_has_the_same_code(SendOutcome earlier) {
-        SendOutcome refused = refusal(554, "554 No");
+        SendOutcome refused = refusal(554, REFUSED);
         List<Mail> backlog =
                 Stream.generate(() -> emailTo("bob@mail.example")).limit(3).toList();
         Mail mail = attempt(emailTo("ann@mail.example"), earlier);
@@ -143,6 +162,29 @@ class FailurePolicyTest {
 
         assertThat(mail.progress().state()).isEqualTo(MailState.PENDING);
         assertThat(mail.progress().attempts()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_long_backlog_does_not_hide_that_an_acceptance_only_slipped_through(boolean wasBacklogTried) {
+        SendOutcome refused = refusal(554, REFUSED);
+        List<Mail> backlog = Stream.generate(() -> emailTo("bob@mail.example"))
+                .limit(2 * Streak.MAX_LENGTH)
+                .map(other -> wasBacklogTried ? attempt(other, refused) : other)
+                .toList();
+        Runnable refuseThreeNewEmails = () -> {
+            for (int i = 0; i < 3; i++) {
+                attempt(emailTo("dan@mail.example"), refused);
+            }
+        };
+        refuseThreeNewEmails.run();
+        Mail mail = attempt(emailTo("ann@mail.example"), refused);
+        accept("cat@other.example", false);
+        now = now.plusSeconds(1);
+        refuseThreeNewEmails.run();
+        backlog.forEach(other -> attempt(other, refusal(554, "554 Transaction failed")));
+
+        assertThat(attempt(mail, refused).progress().attempts()).isZero();
     }
 
     @Test
