@@ -7,7 +7,8 @@
   <name>Bookpost wiring</name>
 
   <properties>
-    <test.jit.options/> <!-- The simulation runs long enough to gain from the optimizing compiler. -->
+    <!-- The simulation runs long enough to gain from the optimizing compiler. With less inlining, that compiler finishes much sooner. -->
+    <test.jit.options>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</test.jit.options>
   </properties>
 
   <dependencies>
