@@ -4,7 +4,6 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.replies.AccountProblem;
 import dev.bookpost.domain.outbox.replies.MailFrom;
 import dev.bookpost.domain.outbox.replies.ReplyStatus;
 import java.time.Instant;
@@ -90,9 +89,9 @@ record AttemptLog(List<Attempt> attempts) {
     }
 
     /**
-     * Returns the attempts that got this reply. The code alone does not tell: a quota and a spam filter can both answer
-     * {@code 550}. Nor do the first words. A server can refuse a connection, a sender and a message in the same ones,
-     * and Amazon SES begins with "Message rejected" both for a suspended account and for a bad email.
+     * Returns the attempts that got a reply with the same {@link ReplyStatus#signature}, at the same step. The code
+     * alone does not tell: a quota and a spam filter can both answer {@code 550}. The step matters because a server can
+     * refuse a connection, a sender and a message with the same words.
      */
     AttemptLog withReply(Reply reply) {
         return new AttemptLog(attempts.stream()
@@ -101,19 +100,15 @@ record AttemptLog(List<Attempt> attempts) {
     }
 
     private static boolean isSame(Reply one, Reply other) {
-        return one.equals(other) || traitsOf(one).equals(traitsOf(other));
+        if (one.equals(other)) {
+            return true; // the usual case, in which the patterns need not be searched
+        }
+        return ReplyStatus.endedBeforeEmail(one) == ReplyStatus.endedBeforeEmail(other)
+                && MailFrom.failedIn(one) == MailFrom.failedIn(other)
+                && ReplyStatus.signature(one).equals(ReplyStatus.signature(other));
     }
 
-    /** Returns what stays the same when a reply is repeated with another id or time in it. */
-    private static List<Object> traitsOf(Reply reply) {
-        return List.of(
-                ReplyStatus.endedBeforeEmail(reply),
-                MailFrom.failedIn(reply),
-                ReplyStatus.signature(reply.code(), reply.text()),
-                ReplyStatus.of(reply),
-                AccountProblem.in(reply.text()));
-    }
-
+    /** Returns how many of the attempts came after this time. */
     long countAfter(Instant time) {
         return attempts.stream().filter(line -> line.at().isAfter(time)).count();
     }

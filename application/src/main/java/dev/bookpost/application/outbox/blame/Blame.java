@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox.blame;
 import dev.bookpost.application.outbox.blame.Diagnosis.Verdict;
 import dev.bookpost.application.outbox.blame.Failure.Stage;
 import dev.bookpost.application.outbox.blame.FailureKind.Scope;
+import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.replies.ReplyStatus;
 import java.time.Instant;
 import java.util.Collections;
@@ -61,7 +62,7 @@ final class Blame {
                 List.of(provider.acceptedAt(), email.mail().readAt().minus(Backoff.HOUR))));
         Instant streakSince = sender.add(email);
         provider.add(email);
-        ReplyHistory reply = historyOf(failure.reply().code(), failure.reply().text());
+        ReplyHistory reply = historyOf(failure.reply());
         reply.onReceived(email, streakSince);
 
         Verdict verdict = verdictOn(email, sender, reply);
@@ -133,9 +134,9 @@ final class Blame {
     }
 
     /**
-     * Whether the latest acceptance is still evidence against the email. For a reply such as {@code 554}, any acceptance
-     * since its first refusal is. But {@code 421 4.3.0} says that the server is at fault, so the email is blamed only
-     * if another was accepted since its previous attempt.
+     * Whether the latest acceptance is still evidence against the email. For a reply such as {@code 554}, any
+     * acceptance since its first refusal is. But {@code 421 4.3.0} says that the server is at fault, so the email is
+     * blamed only if another was accepted since its previous attempt.
      */
     private static boolean isAcceptanceRecentEnough(FailedEmail email, Streak sender) {
         return email.failure().kind().inARow > 1
@@ -167,7 +168,7 @@ final class Blame {
      * Whether the email has had a refusal that did not count, and nothing was accepted since. A process that restarts
      * during an outage has forgotten the streak, and would blame the first two emails again. But an email whose log has
      * more refusals than it has used attempts shows that the outage had been recognised. Refusals from before
-     * the latest acceptance are left out, because their outage is over.
+     * the latest acceptance that this process has seen are left out, because their outage is over.
      */
     private boolean wasExcusedInThisStreak(FailedEmail email, Streak sender) {
         FailureKind kind = email.failure().kind();
@@ -185,7 +186,7 @@ final class Blame {
      */
     boolean onAccepted(FailurePolicy.Attempted attempt, AttemptLog log) {
         log.attempts().stream()
-                .map(line -> historyOf(line.code(), line.text()))
+                .map(line -> historyOf(new Reply(line.code(), line.text())))
                 .distinct()
                 .forEach(reply -> reply.onAcceptedOnRetry(attempt.startedAt()));
         provider.onAccepted(attempt);
@@ -218,8 +219,8 @@ final class Blame {
         return senders.computeIfAbsent(sender, absent -> new Streak());
     }
 
-    private ReplyHistory historyOf(int code, String text) {
-        return replies.computeIfAbsent(ReplyStatus.signature(code, text), absent -> new ReplyHistory());
+    private ReplyHistory historyOf(Reply reply) {
+        return replies.computeIfAbsent(ReplyStatus.signature(reply), absent -> new ReplyHistory());
     }
 
     /** Returns a map that drops its least recently used entry when it is full. */

@@ -18,7 +18,13 @@ import org.jspecify.annotations.NullMarked;
  * @param sameReplyAttempts those of them that got {@link AttemptLog#withReply the same reply}
  */
 @NullMarked
-record FailedEmail(Mail mail, String sender, String messageKey, Failure failure, AttemptLog sameCodeAttempts, AttemptLog sameReplyAttempts) {
+record FailedEmail(
+        Mail mail,
+        String sender,
+        String messageKey,
+        Failure failure,
+        AttemptLog sameCodeAttempts,
+        AttemptLog sameReplyAttempts) {
 
     /** Returns when it first got this reply code, as far as its log goes back. */
     Instant firstGotCodeAt() {

@@ -259,7 +259,13 @@ public final class FailurePolicy {
                 : mail.id().toString();
         AttemptLog sameCode = logOf(mail).withCode(failure.reply().code());
         Duration failingFor = sameCode.isEmpty() ? Duration.ZERO : Retries.failingFor(mail);
-        return new FailedEmail(mail, attempt.sender(), messageKey, failure.afterFailingFor(failingFor), sameCode, sameCode.withReply(failure.reply()));
+        return new FailedEmail(
+                mail,
+                attempt.sender(),
+                messageKey,
+                failure.afterFailingFor(failingFor),
+                sameCode,
+                sameCode.withReply(failure.reply()));
     }
 
     private synchronized void onAccepted(Attempted attempt) {

@@ -1,11 +1,12 @@
 package dev.bookpost.application.outbox.blame;
 
+import dev.bookpost.domain.outbox.replies.ReplyStatus;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Remembers whether the emails that got one reply were accepted on retry, which shows what an unknown reply means.
- * Replies are the same if they have the same code and first two words. Not thread-safe.
+ * Replies are the same if they have the same {@link ReplyStatus#signature}. Not thread-safe.
  *
  * <p>For example, a server answers {@code 451 Not now} to every email after the tenth in a second, and accepts the same
  * emails a moment later. A spam filter would refuse them every time, so this reply is not about the emails. It does not

@@ -29,9 +29,9 @@ final class Streak {
     static final int SEVERAL = 3;
 
     /**
-     * How many messages are remembered for each kind. No rule needs a longer streak. Those that were queued before the
-     * last acceptance and those after it each have this limit, so that a backlog cannot displace the {@link #newerOf
-     * newer ones}.
+     * The longest streak that any rule needs. For each kind, this many messages are remembered from those that were
+     * queued before the last acceptance, and this many of the {@link #newerOf newer ones}. So a backlog cannot displace
+     * the newer ones.
      */
     static final int MAX_LENGTH = 20;
 

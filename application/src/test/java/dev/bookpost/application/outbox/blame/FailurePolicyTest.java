@@ -147,6 +147,16 @@ class FailurePolicyTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"554 Message rejected: Sending suspended for this account", "554 5.4.5 Message rejected"})
+    void nor_does_one_after_which_other_emails_were_accepted_on_retry(String outage) {
+        Mail mail = attempt(emailTo("ann@mail.example"), quota(554, outage));
+        Mail other = attempt(emailTo("bob@mail.example"), quota(554, outage));
+        attempt(other, new SendOutcome.Delivered(new Reply(250, "250 OK"), false));
+
+        assertThat(attempt(mail, refusal(554, REFUSED)).progress().attempts()).isOne();
+    }
+
+    @ParameterizedTest
     @MethodSource("earlierOutages")
     void an_email_waits_out_a_second_outage_that_has_the_same_code(SendOutcome earlier) {
         SendOutcome refused = refusal(554, REFUSED);

@@ -49,13 +49,20 @@ public final class ReplyStatus {
 
     private ReplyStatus() {}
 
-    /** Returns the code and the first two words after it. The rest of a reply often holds an id, a time or an address. */
-    public static String signature(int code, String text) {
-        return WORD.matcher(text.substring(text.indexOf(String.valueOf(code)) + 1))
+    /**
+     * Returns what stays the same when a server repeats a reply with another id, time or address in it: the code, the status, the first
+     * two words, and the account's problem, if it names one. Amazon SES, for example, begins with "554 Message rejected" both for a
+     * suspended account and for a virus.
+     */
+    public static String signature(Reply reply) {
+        String code = String.valueOf(reply.code());
+        String words = WORD.matcher(reply.text().substring(reply.text().indexOf(code) + 1))
                 .results()
                 .map(MatchResult::group)
                 .limit(2)
-                .collect(Collectors.joining(" ", code + " ", ""));
+                .collect(Collectors.joining(" "));
+        String problem = AccountProblem.in(reply.text()).map(Enum::name).orElse("");
+        return String.join(" ", code, of(reply), words, problem);
     }
 
     /** Whether the attempt failed while connecting or logging in, before the server knew anything of the email. */
