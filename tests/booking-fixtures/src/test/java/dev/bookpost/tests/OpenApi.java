@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.dialect.Dialect;
@@ -18,6 +19,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.yaml.snakeyaml.Yaml;
 
 /** Holds what tests send to the API and what they get against the description that the service serves. */
@@ -30,6 +32,9 @@ final class OpenApi {
             Dialect.builder(Dialects.getOpenApi31()).keyword(new NonValidationKeyword("components")).build(),
             registry -> registry.schemaRegistryConfig(
                     SchemaRegistryConfig.builder().formatAssertionsEnabled(true).build()));
+
+    /** Compiling a schema takes far longer than checking a body with it. */
+    private static final Map<JsonNode, Schema> COMPILED = new ConcurrentHashMap<>();
 
     private OpenApi() {}
 
@@ -77,9 +82,13 @@ final class OpenApi {
 
     private static List<Error> faults(JsonNode content, String body) {
         assertThat(content.has("schema")).as("described: %s", body).isTrue();
-        ObjectNode schema = content.path("schema").deepCopy();
+        return COMPILED.computeIfAbsent(content.path("schema"), OpenApi::compile).validate(body, InputFormat.JSON);
+    }
+
+    private static Schema compile(JsonNode described) {
+        ObjectNode schema = described.deepCopy();
         schema.set("components", FILE.path("components")); // where its references lead
-        return SCHEMAS.getSchema(schema.toString(), InputFormat.JSON).validate(body, InputFormat.JSON);
+        return SCHEMAS.getSchema(schema.toString(), InputFormat.JSON);
     }
 
     private static JsonNode operation(HttpResponse<String> answer) {

@@ -33,9 +33,16 @@ public record Sql(String url) {
     }
 
     public void execute(String sql) {
+        executeAll(List.of(sql));
+    }
+
+    /** Uses one connection for all. H2 reads its whole schema again whenever a file is opened. */
+    public void executeAll(List<String> commands) {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+            for (String sql : commands) {
+                statement.execute(sql);
+            }
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

@@ -130,7 +130,7 @@ public final class ReleasedTables {
                 from information_schema.columns join pg_tables on (schemaname, tablename) = (table_schema, table_name)
                 where table_schema = 'bookpost' and udt_name = 'timestamptz' and is_generated = 'NEVER'""");
         assertThat(updates).hasSizeGreaterThan(10);
-        updates.forEach(database::execute);
+        database.executeAll(updates);
     }
 
     /** These tables store a time as microseconds since 1970. Zero means that it is not set. */
@@ -143,6 +143,6 @@ public final class ReleasedTables {
                 where table_schema = schema() and lower(data_type) = 'bigint'
                     and lower(column_name) regexp '_(at|since|until)$'""".formatted(shift));
         assertThat(updates).hasSizeGreaterThan(10);
-        updates.forEach(database::execute);
+        database.executeAll(updates);
     }
 }
