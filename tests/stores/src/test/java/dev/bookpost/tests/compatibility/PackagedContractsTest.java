@@ -18,18 +18,6 @@ class PackagedContractsTest {
     @TempDir
     Path folder;
 
-    @Test
-    void on_h2() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "store.H2Test", "operations.OperationsOnH2Test");
-    }
-
-    @Test
-    @Tag("full")
-    @Tag("databases")
-    void resending_on_h2() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "resend.ResendingOnH2Test");
-    }
-
     /** Our copy of jOOQ reads the application's file too, by reflection. */
     @Test
     void beside_an_applications_jooq_settings() throws IOException, InterruptedException {
@@ -53,6 +41,14 @@ class PackagedContractsTest {
                             .getEnumConstants())
                     .isNotEmpty();
         }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("databases")
+    void on_h2() throws IOException, InterruptedException {
+        PackagedContracts.assertPass(
+                folder, "store.H2Test", "operations.OperationsOnH2Test", "resend.ResendingOnH2Test");
     }
 
     @Test
