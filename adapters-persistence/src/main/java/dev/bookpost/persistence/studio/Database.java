@@ -65,7 +65,7 @@ public record Database(DataSource dataSource, String schema) {
     }
 
     public BounceRepository bounces() {
-        return new JooqBounceRepository(new JdbcTransactions(dataSource, schema)::call);
+        return new JooqBounceRepository(JdbcTransactions.withCustomPlans(dataSource, schema)::call);
     }
 
     /** Returns whether the database accepts writes. A standby does not, even though it answers queries. */

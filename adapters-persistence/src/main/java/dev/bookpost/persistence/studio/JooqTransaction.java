@@ -131,8 +131,13 @@ public record JooqTransaction(DSLContext db, JooqOutbox outbox) implements Trans
         return new JooqReportRepository(db);
     }
 
+    /**
+     * Makes PostgreSQL plan each query again for the rest of this transaction. A plan that was cached while the outbox was small would read
+     * every email for each batch of a bulk action. Other transactions keep their cached plans, which make bookings faster.
+     */
     @Override
     public OperatorRepository emails() {
+        db.execute("set local plan_cache_mode = force_custom_plan");
         return new JooqOperatorRepository(db, outbox.origin());
     }
 }

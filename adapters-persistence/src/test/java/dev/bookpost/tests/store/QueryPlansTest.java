@@ -6,10 +6,14 @@ import static org.assertj.core.api.InstanceOfAssertFactories.INTEGER;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.schema.Migrator;
+import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.bounces.BounceRepository;
 import dev.bookpost.domain.outbox.rules.MailRules;
+import dev.bookpost.domain.outbox.search.EmailQuery;
+import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.domain.outbox.store.OutboxTransactions;
 import dev.bookpost.domain.studio.Transactions;
@@ -17,11 +21,11 @@ import dev.bookpost.domain.studio.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.persistence.jdbc.QualifiedNames;
-import dev.bookpost.persistence.outbox.postgres.JooqOperatorRepository;
 import dev.bookpost.persistence.outbox.postgres.JooqOutboxRepository;
 import dev.bookpost.persistence.outbox.postgres.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.postgres.PostgresWriteCheck;
 import dev.bookpost.persistence.studio.Database;
+import dev.bookpost.persistence.studio.JooqTransaction;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.jdbc.Sql;
 import java.time.Duration;
@@ -30,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
@@ -156,17 +162,25 @@ class QueryPlansTest {
         }
         database.execute(ADD_EMAILS);
         database.execute("update email_outbox set next_attempt_at = now() + interval '1 day'");
-        long before = rowsScannedByPool();
+        long before = rowsReadSequentiallyByPool();
 
         assertThat(store.isIdle()).isTrue();
 
-        assertThat(rowsScannedByPool() - before).isZero();
+        assertThat(rowsReadSequentiallyByPool() - before).isZero();
     }
 
-    private long rowsScannedByPool() {
+    private long rowsReadSequentiallyByPool() {
+        return statisticOfPool("seq_tup_read");
+    }
+
+    private long rowsReadByPool() {
+        return statisticOfPool("seq_tup_read + idx_tup_fetch");
+    }
+
+    private long statisticOfPool(String expression) {
         DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
         db.fetch("select pg_stat_force_next_flush()");
-        return db.fetchSingle("select seq_tup_read from pg_stat_user_tables where relname = 'email_outbox'")
+        return db.fetchSingle("select " + expression + " from pg_stat_user_tables where relname = 'email_outbox'")
                 .get(0, Long.class);
     }
 
@@ -202,11 +216,51 @@ class QueryPlansTest {
         database.execute(ADD_EMAILS);
 
         service.run(tx -> {
-            DSLContext db = ((JooqOperatorRepository) tx.emails()).db();
+            DSLContext db = ((JooqTransaction) tx).db();
             long before = rowsReadSoFar(db);
             assertThat(tx.emails().stats().due()).isEqualTo(2_000);
             assertThat(rowsReadSoFar(db) - before).isBetween(2_000L, 29_999L);
         });
+    }
+
+    @ParameterizedTest(name = "in the service: {0}")
+    @ValueSource(booleans = {false, true})
+    void operators_read_only_the_selected_emails_after_an_idle_period(boolean inService) {
+        Transactions service = new Database(pool, null).transactions(() -> {});
+        JooqOutboxStore library = new JooqOutboxStore(pool, null);
+
+        assertFindsByIndexAfterIdlePeriod(ids -> {
+            Function<OperatorRepository, Page<?>> search =
+                    emails -> emails.search(EmailQuery.ANY.among(ids), new Page.Request(null, ids.size()));
+            Page<?> found = inService ? service.call(tx -> search.apply(tx.emails())) : library.manage(search);
+            return found.items().size();
+        });
+    }
+
+    @ParameterizedTest(name = "from the command line: {0}")
+    @ValueSource(booleans = {false, true})
+    void bounces_read_only_their_emails_after_an_idle_period(boolean fromCommandLine) {
+        BounceRepository bounces =
+                fromCommandLine ? new Database(pool, null).bounces() : new JooqOutboxStore(pool, null).bounces();
+
+        assertFindsByIndexAfterIdlePeriod(ids -> bounces.find(ids).size());
+    }
+
+    private void assertFindsByIndexAfterIdlePeriod(ToIntFunction<List<UUID>> countFound) {
+        database.execute(ADD_EMAILS + " limit 20");
+        database.execute("vacuum analyze");
+        List<UUID> ids = database.column("select id from email_outbox").stream()
+                .map(UUID::fromString)
+                .toList();
+        for (int request = 0; request < 15; request++) {
+            assertThat(countFound.applyAsInt(ids)).isEqualTo(20);
+        }
+        database.execute(ADD_EMAILS);
+        long before = rowsReadByPool();
+
+        assertThat(countFound.applyAsInt(ids)).isEqualTo(20);
+
+        assertThat(rowsReadByPool() - before).isBetween(20L, 199L);
     }
 
     @Test
@@ -217,7 +271,7 @@ class QueryPlansTest {
         Slot twoHours = Slot.of(Instant.parse("2040-02-01T00:00:00Z"), Duration.ofHours(2));
 
         new Database(pool, null).transactions(() -> {}).run(tx -> {
-            DSLContext db = ((JooqOperatorRepository) tx.emails()).db();
+            DSLContext db = ((JooqTransaction) tx).db();
             Resource resource = tx.resources().get(room);
             for (int request = 0; request < 15; request++) {
                 long before = rowsReadSoFar(db);
@@ -258,7 +312,7 @@ class QueryPlansTest {
                 null, room, null, Instant.parse("2040-04-24T00:00:00Z"), Instant.parse("2040-05-01T00:00:00Z"));
 
         new Database(pool, null).transactions(() -> {}).run(tx -> {
-            DSLContext db = ((JooqOperatorRepository) tx.emails()).db();
+            DSLContext db = ((JooqTransaction) tx).db();
             for (int request = 0; request < 15; request++) {
                 long before = rowsReadSoFar(db);
                 assertThat(tx.bookings().withMembers(week)).hasSize(168);

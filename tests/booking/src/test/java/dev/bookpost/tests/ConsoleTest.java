@@ -162,6 +162,7 @@ class ConsoleTest {
     @Test
     void a_bulk_action_states_its_true_count() {
         addDead(12_000, "many", "REFUSED");
+        DB.execute("analyze email_outbox"); // without waiting for autovacuum, which may be off
         assertThat(operator.send("/console/check", "do=discard-all"))
                 .contains("Discard 12,000 emails", "groups only the first 10,000").doesNotContain("10,001");
     }
