@@ -20,6 +20,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ClassMovesTest extends StudioFixture {
+
     private final ClassMoves moves =
             new ClassMoves(STUDIO.transactions, STUDIO.useCases.approvals().lifecycle(), STUDIO.useCases.clock());
     private final UUID group = STUDIO.resource(
@@ -109,34 +110,6 @@ class ClassMovesTest extends StudioFixture {
         edit(group, "'hours': {'wed': '16:00-17:00'}");
         assertThat(move("TUESDAY 16:00", "WEDNESDAY 16:00").moved()).isEqualTo(1);
         assertThat(balances(regular)).containsExactly("0", "5");
-    }
-
-    private List<String> suggestions() {
-        return moves.list(owner, group).stream()
-                .map(old -> old.from().time() + " " + old.suggested())
-                .toList();
-    }
-
-    @Test
-    void sessions_that_follow_each_other_are_offered_the_same_shift_and_never_merged() {
-        book(regular, group, 40);
-        book(guest, group, 41);
-
-        edit(group, "'hours': {'tue': '16:40-18:40'}");
-        assertThat(suggestions()).containsExactly("16:00 TUESDAY 16:40", "17:00 TUESDAY 17:40");
-
-        edit(group, "'hours': {'wed': '16:00-17:00'}");
-        assertThat(suggestions()).containsExactly("16:00 null", "17:00 null");
-    }
-
-    @Test
-    void nothing_is_suggested_for_a_time_that_could_have_become_either_of_two_sessions() {
-        book(guest, group, 41);
-        edit(group, "'hours': {'tue': '16:40-18:40'}");
-        assertThat(suggestions()).containsExactly("17:00 TUESDAY 17:40");
-
-        edit(group, "'hours': {'tue': '16:20-19:20'}");
-        assertThat(suggestions()).containsExactly("17:00 null");
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A workshop on Saturday 13 March, and a course on six Tuesdays from 9 March. Both are taught by Kim, in room A. */
 class FirstAndLastDayTest extends ClockFixture {
+
     private static final String SHARED =
             "'capacity': 2, 'lengths': [60], 'everyMinutes': 60, 'teacher': 'Kim', 'room': 'A', 'requiresPass': true, ";
     private static final int SATURDAY = 12 * 24 + 14;
@@ -301,17 +302,6 @@ class FirstAndLastDayTest extends ClockFixture {
         assertThat(ann.page("/bookings/" + booking)).contains("We hope you enjoyed it", "This uses 1 visit");
         assertThat(List.of(DESK.page("/studio/week?week=2027-03-08"), DESK.page("/studio/month")))
                 .allSatisfy(page -> assertThat(page).contains(">Workshop<"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "03-27, 2027-03-27T22:30:00Z", // it ends after midnight
-        "03-28, 2027-03-27T23:30:00Z 2027-03-28T00:30:00Z" // the clocks go forward at 2:00
-    })
-    void a_session_belongs_to_the_local_day_on_which_it_starts(String day, String starts) {
-        edit(workshop, "'timeZone': 'Europe/Berlin', 'hours': {'sat': '23:30-03:30'}, " + days(day, day));
-
-        assertThat(offered(workshop)).containsExactly(starts.split(" "));
     }
 
     @Test

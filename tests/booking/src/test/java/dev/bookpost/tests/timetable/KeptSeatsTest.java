@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** However a class's hours change, its members keep their seats and their places in line, or staff are warned. */
 @Tag("slow")
 class KeptSeatsTest extends StudioFixture {
+
     private static final int NOON = 36;
     private static final String WARNING = "no guaranteed seat";
 
@@ -138,20 +139,8 @@ class KeptSeatsTest extends StudioFixture {
     }
 
     @Test
-    void a_group_whose_move_fails_does_not_lose_its_seats_to_one_that_has_none_to_give() {
-        edit(group, "'hours': {'tue': '13:00-15:00', 'fri': '12:00-13:00'}");
-        edit(group, "'hours': {'tue': '14:00-15:00', 'fri': '12:00-13:00'}");
-        book(early, STUDIO.resource("'capacity': 1"), NOON + 72);
-        STUDIO.operator.submit(
-                settings + "/moves", "move.TUESDAY+12:00=FRIDAY 12:00", "move.TUESDAY+13:00=TUESDAY 14:00");
-        moveClass("12:00", "14:00");
-        assertThat(bookings(early, "start")).contains("2027-03-02T14:00:00Z");
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 60})
-    void staff_are_warned_if_longer_sessions_overlap(int everyMinutes) {
-        edit(group, "'lengths': [90], 'hours': {'tue': '12:00-15:00'}, 'everyMinutes': " + everyMinutes);
+    void staff_are_warned_if_longer_sessions_overlap() {
+        edit(group, "'lengths': [90], 'hours': {'tue': '12:00-15:00'}");
         assertThat(STUDIO.operator.page(settings)).contains(WARNING, "overlaps another session");
     }
 

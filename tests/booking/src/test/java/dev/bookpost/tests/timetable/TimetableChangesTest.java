@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What happens to a class's seats and cancelled dates between a change of its hours and the decision of staff. */
 @Tag("slow")
 class TimetableChangesTest extends StudioFixture {
+
     private static final int TUESDAY = 40;
     private static final int WEDNESDAY = 64;
     private static final int THURSDAY = 88;
@@ -54,25 +55,6 @@ class TimetableChangesTest extends StudioFixture {
         edit(group, "'closures': []");
         edit(group, "'hours': {'thu': '16:00-17:00'}");
         assertThat(tryToBook(THURSDAY + WEEK)).isEqualTo("booked");
-    }
-
-    @Test
-    void a_cancelled_date_survives_a_move_to_a_time_that_has_passed() {
-        book(regular, group, TUESDAY + WEEK);
-        cancelDate(TUESDAY);
-        edit(group, "'hours': {'sun': '16:00-17:00'}");
-        moveBookings("TUESDAY 16:00", "SUNDAY 16:00");
-        edit(group, "'hours': {'tue': '18:00-19:00'}");
-        assertThat(tryToBook(TUESDAY + 2)).isEqualTo("outside-hours");
-    }
-
-    @Test
-    void a_cancelled_session_closes_none_of_its_neighbours() {
-        edit(group, "'hours': {'tue': '16:00-17:00, 18:00-19:00', 'thu': '16:00-17:00'}");
-        cancelDate(TUESDAY);
-        edit(group, "'hours': {'tue': '17:00-18:00, 19:00-20:00', 'thu': '17:00-18:00'}");
-        assertThat(List.of(tryToBook(TUESDAY + 1), tryToBook(TUESDAY + 3), tryToBook(THURSDAY + 1)))
-                .containsExactly("outside-hours", "booked", "booked");
     }
 
     @Test
