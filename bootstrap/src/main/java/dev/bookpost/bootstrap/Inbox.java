@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -33,6 +34,8 @@ public final class Inbox implements AutoCloseable {
     private static final String UNAVAILABLE = "4.3.2 Service not available";
     private static final Duration AWAY = Duration.ofMinutes(1);
     private static final Duration SILENCE = Duration.ofSeconds(30); // longer than anybody waits
+    /** A new session searches the class path. */
+    private static final jakarta.mail.Session PARSING = jakarta.mail.Session.getInstance(new Properties());
 
     /** @param source as it was received */
     public record CaughtMail(int number, String recipient, Email mail, byte[] source) {
@@ -118,7 +121,7 @@ public final class Inbox implements AutoCloseable {
     }
 
     private synchronized void receive(String recipient, byte[] source) {
-        Email mail = EmailConverter.emlToEmail(new ByteArrayInputStream(source));
+        Email mail = EmailConverter.emlToEmail(new ByteArrayInputStream(source), null, PARSING);
         mails.add(new CaughtMail(numbers.incrementAndGet(), recipient, mail, source));
         if (mails.size() > MOST_MAILS) {
             mails.removeFirst();

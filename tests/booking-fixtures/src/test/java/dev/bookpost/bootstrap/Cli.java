@@ -46,6 +46,8 @@ public record Cli(int code, String out, String err) {
                 ProcessHandle.current().info().command().orElseThrow(),
                 "-Xmx" + maxHeap,
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote", // as in the tests' own JVMs
                 "-XX:+UseSerialGC", // as the launcher and the packages do
                 "-XX:MetaspaceSize=256m", // or loading classes causes several full collections
                 "-cp",

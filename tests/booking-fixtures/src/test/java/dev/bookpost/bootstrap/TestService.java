@@ -7,12 +7,10 @@ import java.time.Clock;
 /** Starts the service with cheap password hashes. {@code Argon2PasswordsTest} and the child processes use real ones. */
 public final class TestService {
 
-    private static final int KIBIBYTES = 64;
-
     private TestService() {}
 
     public static Bookpost start(Settings settings, Inbox inbox, Clock clock) {
-        return new Bookpost(settings, inbox, null, clock, new Argon2Passwords(KIBIBYTES));
+        return new Bookpost(settings, inbox, null, clock, new CheapPasswords());
     }
 
     public static void setEventWebhook(Settings settings, URI url, String secret) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.Yaml;
 
 /** Holds what tests send to the API and what they get against the description that the service serves. */
@@ -35,6 +36,7 @@ final class OpenApi {
 
     /** Compiling a schema takes far longer than checking a body with it. */
     private static final Map<JsonNode, Schema> COMPILED = new ConcurrentHashMap<>();
+    private static final Map<String, Pattern> PATHS = new ConcurrentHashMap<>();
 
     private OpenApi() {}
 
@@ -93,7 +95,8 @@ final class OpenApi {
 
     private static JsonNode operation(HttpResponse<String> answer) {
         return FILE.path("paths").properties().stream()
-                .filter(path -> answer.uri().getPath().matches(path.getKey().replaceAll("\\{\\w+}", "[^/]+")))
+                .filter(path -> PATHS.computeIfAbsent(path.getKey(), key -> Pattern.compile(key.replaceAll("\\{\\w+}", "[^/]+")))
+                        .matcher(answer.uri().getPath()).matches())
                 .min(comparing(path -> path.getKey().contains("{"))) // "me" is no id
                 .map(Map.Entry::getValue)
                 .orElse(FILE)

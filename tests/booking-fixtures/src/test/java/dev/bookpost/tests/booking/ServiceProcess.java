@@ -20,6 +20,8 @@ final class ServiceProcess implements AutoCloseable {
                 System.getProperty("java.home") + "/bin/java",
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote", // as in the tests' own JVMs
                 "-XX:+UseSerialGC",
                 "-cp",
                 classPath,

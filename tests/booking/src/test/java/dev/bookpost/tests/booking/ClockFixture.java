@@ -2,6 +2,7 @@ package dev.bookpost.tests.booking;
 
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio.Person;
+import dev.bookpost.tests.jdbc.Tables;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -25,8 +26,14 @@ public abstract class ClockFixture {
     @AfterEach
     protected void emptyTheStudio() {
         CLOCK.now = TestStudio.NOW;
-        STUDIO.db.execute(
-                "truncate resource, member_pass, staff_subscription, calendar_feed, email_outbox, closure_check cascade");
+        Tables.empty(
+                STUDIO.db,
+                "resource",
+                "member_pass",
+                "staff_subscription",
+                "calendar_feed",
+                "email_outbox",
+                "closure_check");
         STUDIO.db.execute("delete from member where id <> ?", DESK.member().id());
         STUDIO.db.execute("update studio set closures = '[]'");
     }

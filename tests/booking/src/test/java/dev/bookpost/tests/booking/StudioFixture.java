@@ -2,6 +2,7 @@ package dev.bookpost.tests.booking;
 
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio.Person;
+import dev.bookpost.tests.jdbc.Tables;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -19,7 +20,7 @@ public abstract class StudioFixture {
      */
     @AfterAll
     static void emptyTheStudio() {
-        STUDIO.db.execute("truncate resource, member_pass, staff_subscription, calendar_feed, email_outbox cascade");
+        Tables.empty(STUDIO.db, "resource", "member_pass", "staff_subscription", "calendar_feed", "email_outbox");
         STUDIO.db.execute(
                 "delete from member where id <> ?", STUDIO.operator.member().id());
     }

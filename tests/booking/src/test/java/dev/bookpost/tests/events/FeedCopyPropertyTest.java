@@ -11,6 +11,7 @@ import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.TestStudio;
+import dev.bookpost.tests.jdbc.Tables;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -50,7 +51,8 @@ class FeedCopyPropertyTest {
 
     @AfterEach
     void reset() {
-        STUDIO.db.execute("truncate resource, email_outbox cascade; update studio set closures = '[]'");
+        Tables.empty(STUDIO.db, "resource", "email_outbox");
+        STUDIO.db.execute("update studio set closures = '[]'");
         CLOCK.now = TestStudio.NOW;
     }
 

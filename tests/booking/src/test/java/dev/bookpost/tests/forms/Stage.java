@@ -5,6 +5,7 @@ import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
+import dev.bookpost.tests.jdbc.Tables;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -28,7 +29,7 @@ final class Stage {
     Stage() {
         CLOCK.now = TestStudio.NOW;
         STUDIO.db.execute("delete from sent_form; delete from email_outbox; delete from staff_subscription");
-        STUDIO.db.execute("truncate resource cascade");
+        Tables.empty(STUDIO.db, "resource");
         STUDIO.db.execute(
                 "update studio set time_zone = 'UTC'; update outbox_control set paused_since = null, pause_reason = null");
         desk = STUDIO.person("Owner", Role.OPERATOR);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio;
+import dev.bookpost.tests.jdbc.Tables;
 import java.net.http.HttpRequest;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -19,7 +20,7 @@ class ImportedPassesTest {
 
     @AfterEach
     void reset() {
-        STUDIO.db.execute("truncate resource cascade");
+        Tables.empty(STUDIO.db, "resource");
     }
 
     private static String file(String headings, String cells) {

@@ -23,6 +23,7 @@ import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.QueuedEmails;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
+import dev.bookpost.tests.jdbc.Tables;
 import dev.bookpost.tests.outbox.AcceptingGateway;
 import java.time.Clock;
 import java.time.Duration;
@@ -65,7 +66,7 @@ abstract class DeskFixture {
     void startAfresh() {
         CLOCK.now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         STUDIO.db.execute("update member_token set expires_at = now() + interval '30 days' where purpose = 'SESSION'");
-        STUDIO.db.execute("truncate resource, email_outbox, email_history, email_bounce cascade");
+        Tables.empty(STUDIO.db, "resource", "email_outbox", "email_history", "email_bounce");
         STUDIO.db.execute("update studio set address = '{}'");
     }
 

@@ -8,6 +8,7 @@ import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.QueuedEmails;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
+import dev.bookpost.tests.jdbc.Tables;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -38,7 +39,7 @@ abstract class UntoldFixture {
 
     @AfterEach
     void reset() {
-        STUDIO.db.execute("truncate resource, email_outbox cascade");
+        Tables.empty(STUDIO.db, "resource", "email_outbox");
         STUDIO.db.execute("update studio set closures = '[]'");
         CLOCK.now = TestStudio.NOW;
     }

@@ -7,6 +7,7 @@ import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.QueuedEmails;
 import dev.bookpost.tests.booking.TestStudio;
+import dev.bookpost.tests.jdbc.Tables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ class NewcomerCourseTest {
     @AfterEach
     void emptyTheStudio() {
         CLOCK.now = TestStudio.NOW;
-        STUDIO.db.execute("truncate resource, email_outbox, staff_subscription cascade");
+        Tables.empty(STUDIO.db, "resource", "email_outbox", "staff_subscription");
     }
 
     private String signUp(Browser visitor, String button) {

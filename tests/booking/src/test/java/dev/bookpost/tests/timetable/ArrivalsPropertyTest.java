@@ -18,6 +18,7 @@ import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.TestStudio;
+import dev.bookpost.tests.jdbc.Tables;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -83,7 +84,7 @@ class ArrivalsPropertyTest {
 
     @AfterEach
     void reset() {
-        STUDIO.db.execute("truncate resource, email_outbox cascade");
+        Tables.empty(STUDIO.db, "resource", "email_outbox");
         CLOCK.now = TestStudio.NOW;
     }
 

@@ -22,6 +22,7 @@ import dev.bookpost.domain.studio.timetable.WeeklyTime;
 import dev.bookpost.tests.booking.MovableClock;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.events.FeedCopy;
+import dev.bookpost.tests.jdbc.Tables;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -104,7 +105,7 @@ class StudioChangesPropertyTest {
 
     @AfterEach
     void reset() {
-        STUDIO.db.execute("truncate resource, email_outbox cascade");
+        Tables.empty(STUDIO.db, "resource", "email_outbox");
         CLOCK.now = TestStudio.NOW;
     }
 

@@ -3,6 +3,7 @@ package dev.bookpost.tests.timetable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.booking.ClockFixture;
+import dev.bookpost.tests.jdbc.Tables;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class StudioZoneTest extends ClockFixture {
 
     @Test
     void the_page_lists_the_classes_that_are_still_in_another_zone() {
-        STUDIO.db.execute("truncate resource cascade");
+        Tables.empty(STUDIO.db, "resource");
         UUID yoga = yoga("'tue': '18:00-19:00'");
         STUDIO.resource("'name': 'Old room', 'archived': true");
         assertThat(DESK.page("/studio/resources")).doesNotContain("another time zone");

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -13,7 +14,6 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import dev.bookpost.domain.studio.Transaction;
 import dev.bookpost.domain.studio.Transactions;
-import dev.bookpost.tests.architecture.ProductionClasses;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -24,9 +24,11 @@ import org.junit.jupiter.api.Test;
 /** Code that calls or implements the released Java API must still compile and link. */
 public class JavaApiTest {
 
-    private static final JavaApi API = new JavaApi(ProductionClasses.ALL.stream()
-            .filter(type -> ApiTypes.includes(type.getName()))
-            .map(JavaClass::reflect));
+    private static final JavaClasses LISTED = new ClassFileImporter()
+            .importClasses(ApiTypes.load()
+                    .<Class<?>>flatMap(type -> Stream.of(type.getNestMembers()))
+                    .toList());
+    private static final JavaApi API = new JavaApi(LISTED.stream().map(JavaClass::reflect));
 
     private static final ArchCondition<JavaClass> MENTION_ONLY_LISTED_TYPES =
             new ArchCondition<>("mention only listed types") {
@@ -47,7 +49,7 @@ public class JavaApiTest {
 
     @Test
     void every_listed_type_is_public() {
-        assertThat(ApiTypes.NAMES).map(ProductionClasses.ALL::get).allMatch(JavaApiTest::isApi);
+        assertThat(ApiTypes.NAMES).map(LISTED::get).allMatch(JavaApiTest::isApi);
     }
 
     @Test
@@ -67,7 +69,7 @@ public class JavaApiTest {
         classes()
                 .that(describe("are API", JavaApiTest::isApi))
                 .should(MENTION_ONLY_LISTED_TYPES)
-                .check(ProductionClasses.ALL);
+                .check(LISTED);
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.bookpost.tests.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.tests.architecture.ProductionClasses;
 import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,14 +24,18 @@ class WhereToChangeTest {
     /** The path of every test class and contract, from the project's root. */
     private static List<String> testFiles;
 
+    private static List<String> mainFiles;
     private static List<String> rows;
 
     @BeforeAll
     static void read(@TempDir Path folder) throws Exception {
-        testFiles = new Shell(folder, Map.of())
-                .findTestSources().stream()
-                        .filter(file -> file.endsWith("Test.java") || file.endsWith("Contract.java"))
-                        .toList();
+        Shell shell = new Shell(folder, Map.of());
+        mainFiles = shell.findMainSources().stream()
+                .filter(file -> !file.matches("(tests/(?!bench/)|library/examples/).*"))
+                .toList();
+        testFiles = shell.findTestSources().stream()
+                .filter(file -> file.endsWith("Test.java") || file.endsWith("Contract.java"))
+                .toList();
         rows = Files.readAllLines(Shell.PROJECT.resolve("CONTRIBUTING.md")).stream()
                 .dropWhile(line -> !line.equals("| To change | Open | Tests |"))
                 .skip(2)
@@ -55,8 +58,7 @@ class WhereToChangeTest {
     void every_package_of_tests_is_named_after_its_code_or_is_in_a_row() {
         List<String> named = Stream.concat(
                         rows.stream().flatMap(row -> testsOf(row).stream()),
-                        ProductionClasses.ALL.stream()
-                                .flatMap(type -> Stream.of(type.getPackageName().split("[.]"))))
+                        mainFiles.stream().flatMap(WhereToChangeTest::packageNames))
                 .toList();
 
         assertThat(featurePackages())
@@ -95,5 +97,9 @@ class WhereToChangeTest {
 
     private static String className(String file) {
         return Path.of(file).getFileName().toString().replace(".java", "");
+    }
+
+    private static Stream<String> packageNames(String file) {
+        return Stream.of(file.replaceFirst(".*/src/main/java/(.*)/.*", "$1").split("/"));
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.springframework.util.ClassUtils;
 
 /** The types that {@code config/api.properties} lists. */
 public final class ApiTypes {
@@ -16,6 +17,11 @@ public final class ApiTypes {
     public static final List<String> NAMES = read();
 
     private ApiTypes() {}
+
+    /** Returns the top-level types, without initializing them. */
+    public static Stream<Class<?>> load() {
+        return NAMES.stream().map(name -> ClassUtils.resolveClassName(name, ApiTypes.class.getClassLoader()));
+    }
 
     /** Tells whether the class is listed, or is nested in one that is. */
     public static boolean includes(String className) {

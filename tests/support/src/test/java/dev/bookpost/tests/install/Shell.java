@@ -35,8 +35,20 @@ public record Shell(Path directory, Map<String, String> environment) {
 
     /** Returns the Java files of all tests, from the project's root. The launcher's search leaves out build output. */
     public List<String> findTestSources() throws IOException, InterruptedException {
-        String find = "root=$0; source \"$root/scripts/build.sh\"; find_sources -path '*/src/test/*.java' -print";
-        return run("bash", "-ec", find, PROJECT.toString()).expect(0).lines().toList();
+        return findSources("*/src/test/*.java");
+    }
+
+    /** The same for the main code. */
+    public List<String> findMainSources() throws IOException, InterruptedException {
+        return findSources("*/src/main/java/*.java");
+    }
+
+    private List<String> findSources(String pattern) throws IOException, InterruptedException {
+        String find = "root=$0; source \"$root/scripts/build.sh\"; find_sources -path \"$1\" -print";
+        return run("bash", "-ec", find, PROJECT.toString(), pattern)
+                .expect(0)
+                .lines()
+                .toList();
     }
 
     public Result run(String... command) throws IOException, InterruptedException {

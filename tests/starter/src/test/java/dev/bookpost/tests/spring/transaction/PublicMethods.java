@@ -2,8 +2,6 @@ package dev.bookpost.tests.spring.transaction;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.contents.TrackingCode;
@@ -43,12 +41,9 @@ public final class PublicMethods {
 
     /** A new type of the API is included, so the test fails until it has an instance of that type. */
     static List<Class<?>> types() {
-        Stream<Class<?>> own = new ClassFileImporter()
-                .importPackages("dev.bookpost.outbox", "dev.bookpost.spring").stream()
-                        .filter(JavaClass::isTopLevelClass)
-                        .filter(type -> ApiTypes.includes(type.getName()))
-                        .filter(type -> !type.getSimpleName().matches(WITHOUT_OWN_SQL))
-                        .map(JavaClass::reflect);
+        Stream<Class<?>> own = ApiTypes.load()
+                .filter(type -> type.getName().matches("dev[.]bookpost[.](outbox|spring)[.].*"))
+                .filter(type -> !type.getSimpleName().matches(WITHOUT_OWN_SQL));
         return Stream.concat(own, Stream.of(JavaMailSender.class))
                 .sorted(Comparator.comparing(Class::getName))
                 .toList();
