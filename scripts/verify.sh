@@ -214,17 +214,17 @@ verify_parts() {
 
 # Each part builds its own copy of the sources, so that it keeps its logs and can run beside another.
 verify_part() {
-  local sources=$work/parts/$1 excluded=mysql status=0
+  local sources=$work/parts/$1 groups=$1 excluded=mysql status=0
   case $1 in
     standard)
       verify_checkout standard
       return
       ;;
-    mysql) excluded='' ;; # MySQL runs contracts that, on the other databases, are in other parts.
+    mysql) groups=mysql,on-databases excluded='' ;; # MySQL runs contracts that, on the other databases, are in other parts.
     packages) check_packages || status=1 ;;
   esac
   copy_sources "$sources" || return
-  modules_at_once=1 run_tests "$sources" "$logs/$1.log" -Pall "-Dgroups=$1" "-DexcludedGroups=$excluded" "${long_options[@]}" ||
+  modules_at_once=1 run_tests "$sources" "$logs/$1.log" -Pall "-Dgroups=$groups" "-DexcludedGroups=$excluded" "${long_options[@]}" ||
     status=1
   return "$status"
 }

@@ -9,6 +9,8 @@
 
   <properties>
     <maven.test.additionalClasspath>${test.logging}</maven.test.additionalClasspath>
+    <!-- These tests often wait for a timer. In one JVM, they would still be running when the other modules have ended. -->
+    <tests.jvms>2</tests.jvms>
   </properties>
 
   <dependencies>

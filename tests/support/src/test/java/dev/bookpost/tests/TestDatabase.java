@@ -21,6 +21,7 @@ public final class TestDatabase {
     // Each is created on first use. Copying a template is cheaper than migrating again, but nothing may connect to it.
     private static String sampleTemplate;
     private static String outboxTemplate;
+    private static String libraryTemplate;
     private static HikariDataSource shared;
 
     private TestDatabase() {}
@@ -62,6 +63,14 @@ public final class TestDatabase {
             outboxTemplate = createTemplate("outbox_template", database -> Migrator.run(database, SchemaPart.OUTBOX::migrate));
         }
         return SERVER.copyDatabase(outboxTemplate, name);
+    }
+
+    /** @return the URL of a new database with the outbox's tables in the library's schema */
+    public static synchronized String createLibrary(String name) {
+        if (libraryTemplate == null) {
+            libraryTemplate = createTemplate("library_template", database -> Migrator.migrateOutbox(database, "bookpost"));
+        }
+        return SERVER.copyDatabase(libraryTemplate, name);
     }
 
     private static String createTemplate(String name, Consumer<DataSource> migrate) {

@@ -40,7 +40,7 @@ class FullPartsTest {
             }
         }
 
-        used.removeAll(Set.of("slow", "full"));
+        used.removeAll(Set.of("slow", "full", "DatabasesOfRun.TAG"));
         assertThat(used).as("the other tags are the parts").containsExactlyInAnyOrderElementsOf(parts);
     }
 

@@ -3,6 +3,7 @@ package dev.bookpost.tests.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.tests.jdbc.Dbms;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Runs contracts again, with the packaged library first on the class path. Its jOOQ
@@ -21,12 +21,21 @@ public final class PackagedContracts {
 
     /** These add no query. */
     private static final String OTHER_CONTRACTS =
-            ".*\\$(Pools|SpareConnections|Firewall|Starter|StarterSchema|MigrationScript|InPostgresMode)#.*";
+            ".*[.](Pools|SpareConnections|Firewall|Starter|StarterSchema|MigrationScript|FailedMigration)Contract";
 
     private PackagedContracts() {}
 
-    /** Takes a folder for the log, which is also on the class path, and the classes' names below {@code dev.bookpost.tests}. */
-    public static void assertPass(Path folder, String... classes) throws IOException, InterruptedException {
+    /** Runs the contracts of the current module. Takes a folder for the log, which is also on the class path. */
+    public static void assertPass(Path folder, Dbms dbms) throws IOException, InterruptedException {
+        run(folder, dbms, "--select-package=dev.bookpost.tests");
+    }
+
+    /** Runs one contract, whose name is below {@code dev.bookpost.tests}. */
+    public static void assertPasses(Path folder, Dbms dbms, String contract) throws IOException, InterruptedException {
+        run(folder, dbms, "--select-class=dev.bookpost.tests." + contract);
+    }
+
+    private static void run(Path folder, Dbms dbms, String selector) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-ea",
@@ -37,14 +46,18 @@ public final class PackagedContracts {
                 .filter(name -> name.matches("test\\..*|user.timezone|org.jooq.*|basedir"))
                 .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
         command.addAll(List.of(
+                "-Dtest.dbms=" + dbms,
+                "-Dtest.groups=",
+                "-Dtest.excludedGroups=",
                 "org.junit.platform.console.ConsoleLauncher",
                 "execute",
                 "--fail-if-no-tests",
                 "--details=summary",
                 "--disable-ansi-colors",
                 "--exclude-tag=databases",
-                "--exclude-methodname=" + OTHER_CONTRACTS));
-        Stream.of(classes).forEach(name -> command.add("--select-class=dev.bookpost.tests." + name));
+                "--include-classname=.*Contract",
+                "--exclude-classname=" + OTHER_CONTRACTS));
+        command.add(selector);
         Path log = folder.resolve("output.txt");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());

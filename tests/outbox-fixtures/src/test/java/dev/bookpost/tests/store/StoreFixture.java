@@ -13,6 +13,7 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.outbox.OutboxContract;
@@ -22,26 +23,32 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
 
-/** Gives each test an empty outbox, whose emails go to a fake gateway. */
+/** Gives each test an empty outbox, whose emails go to a fake gateway. A subclass chooses its databases with {@code @OnDatabases}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class StoreFixture {
 
     public static final String ANN = "ann@mail.example";
+
+    @Parameter
+    protected Dbms dbms;
 
     protected StoreUnderTest database;
     protected FakeGateway gateway;
     protected JdbcMailOutbox outbox;
 
     /** Returns the URL of a new database. */
-    protected abstract String createDatabase();
+    protected String createDatabase() {
+        return dbms.createLibraryDatabase();
+    }
 
-    @BeforeAll
+    @BeforeParameterizedClassInvocation
     void create() {
         database = new StoreUnderTest(createDatabase());
     }
@@ -58,7 +65,7 @@ public abstract class StoreFixture {
         outbox.close();
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     void drop() {
         database.close();
     }

@@ -20,7 +20,8 @@ import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.store.ClaimSource;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
-import dev.bookpost.tests.jdbc.H2Database;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.store.StoreFixture;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,16 +41,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A bug sends one email every three seconds for ten minutes of a simulated clock. Two processes take turns, and restart. */
 @Tag("slow")
+@OnDatabases(Dbms.H2)
 class RunawayLoopTest extends StoreFixture {
     private static final Duration STEP = Duration.ofSeconds(3);
 
     private final List<Instant> alerts = new ArrayList<>();
     private Instant now;
-
-    @Override
-    protected String createDatabase() {
-        return H2Database.inMemory();
-    }
 
     @ParameterizedTest
     @CsvSource({", false, 200", "100, true, 100"})

@@ -15,8 +15,9 @@ import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.TestOutboxes;
-import dev.bookpost.tests.jdbc.H2Database;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.smtp.MockProvider;
 import dev.bookpost.tests.store.StoreFixture;
 import java.io.IOException;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who may use the library's console, on every route. None of it depends on the database. */
+@OnDatabases(Dbms.H2)
 class ConsoleGateTest extends StoreFixture {
 
     private static final String SECRET = "code-471100";
@@ -47,11 +49,6 @@ class ConsoleGateTest extends StoreFixture {
     private final ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(outbox));
     private UUID dead;
     private UUID captured;
-
-    @Override
-    protected String createDatabase() {
-        return H2Database.inMemory();
-    }
 
     @BeforeEach
     void addEmails() {

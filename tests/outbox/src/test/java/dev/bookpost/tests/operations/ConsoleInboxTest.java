@@ -10,7 +10,8 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.mime.StoredMessage;
-import dev.bookpost.tests.jdbc.H2Database;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.store.StoreFixture;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
@@ -22,14 +23,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the console shows captured emails. None of it depends on the database. */
+@OnDatabases(Dbms.H2)
 class ConsoleInboxTest extends StoreFixture {
     private final ConsoleClient console =
             new ConsoleClient(() -> OutboxConsole.builder(outbox).showContents(true));
-
-    @Override
-    protected String createDatabase() {
-        return H2Database.inMemory();
-    }
 
     @Override
     protected MailOutboxBuilder builder() {

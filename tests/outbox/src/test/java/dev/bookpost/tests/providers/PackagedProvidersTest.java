@@ -1,6 +1,7 @@
 package dev.bookpost.tests.providers;
 
 import dev.bookpost.tests.compatibility.PackagedContracts;
+import dev.bookpost.tests.jdbc.Dbms;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -16,20 +17,20 @@ class PackagedProvidersTest {
 
     @Test
     void on_h2() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "providers.ProvidersOnH2Test");
+        PackagedContracts.assertPass(folder, Dbms.H2);
     }
 
     @Test
     @Tag("full")
     @Tag("databases")
     void on_mariadb() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "providers.ProvidersOnMariaDbTest");
+        PackagedContracts.assertPass(folder, Dbms.MARIADB);
     }
 
     @Test
     @Tag("full")
     @Tag("mysql")
     void on_mysql() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "providers.ProvidersOnMySqlTest");
+        PackagedContracts.assertPass(folder, Dbms.MYSQL);
     }
 }

@@ -8,7 +8,8 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.KafkaTransport;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.jdbc.Sql;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.kafka.TestKafka;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.spring.SpringHost;
@@ -49,12 +50,8 @@ class StarterAndKafkaTest {
     }
 
     @Nested
+    @OnDatabases(Dbms.POSTGRESQL)
     class Kafka extends StoreFixture {
-
-        @Override
-        protected String createDatabase() {
-            return Sql.emptyDatabase().url();
-        }
 
         @Test
         void a_record_from_before_the_restore_sends_nothing(@TempDir Path folder) throws IOException {

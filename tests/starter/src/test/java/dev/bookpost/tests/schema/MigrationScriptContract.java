@@ -3,89 +3,30 @@ package dev.bookpost.tests.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxStoreException;
-import dev.bookpost.spring.MailOutboxAutoConfiguration;
-import dev.bookpost.spring.MailOutboxCustomizer;
-import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
-import dev.bookpost.tests.outbox.FakeGateway;
-import dev.bookpost.tests.store.StoreFixture;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.flyway.FlywayMigrationInitializer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.context.ApplicationContext;
 
 /** A user without DDL rights gets the SQL of the pending migrations, and a DBA applies it. Format 0 is an empty database. */
 @Tag("slow")
-public abstract class MigrationScriptContract {
-
-    /** Stands for a database that this release has migrated. */
-    private static final int CURRENT = -1;
-
-    private final String user = "app_" + UUID.randomUUID().toString().substring(0, 8);
-    private final List<ScriptDatabase> databases = new ArrayList<>();
-
-    @TempDir
-    Path folder;
-
-    /** Returns the administrator's URL of a new database in this format. */
-    protected abstract String load(int format) throws SQLException;
-
-    private ScriptDatabase open(int format) throws SQLException {
-        ScriptDatabase database = new ScriptDatabase(load(format == CURRENT ? 0 : format), folder);
-        databases.add(database);
-        if (format == CURRENT) {
-            try (MailOutbox outbox = MailOutbox.builder(database.admin())
-                            .from("hello@shop.example")
-                            .build();
-                    Connection connection = Jdbc.begin(database.admin())) {
-                outbox.enqueue(connection, StoreFixture.welcome(StoreFixture.ANN));
-                connection.commit();
-            }
-        }
-        return database;
-    }
-
-    @AfterEach
-    void dropUsers() {
-        databases.forEach(ScriptDatabase::close);
-    }
-
-    private static ApplicationContextRunner application(DataSource database) {
-        return new ApplicationContextRunner()
-                .withConfiguration(AutoConfigurations.of(MailOutboxAutoConfiguration.class))
-                .withBean(DataSource.class, () -> database)
-                .withBean(MailOutboxCustomizer.class, () -> builder -> builder.gateway(new FakeGateway()))
-                .withPropertyValues("bookpost.outbox.from=hello@shop.example");
-    }
-
-    private static void assertSends(ApplicationContext context) throws SQLException {
-        MailOutbox outbox = context.getBean(MailOutbox.class);
-        try (Connection connection = Jdbc.begin(context.getBean(DataSource.class))) {
-            UUID id = outbox.enqueue(connection, StoreFixture.welcome("new@mail.example"));
-            connection.commit();
-            Eventually.until(() -> outbox.status(id).orElseThrow().state() == MailState.SENT);
-        }
-    }
+@OnDatabases({Dbms.POSTGRESQL, Dbms.MARIADB, Dbms.MYSQL})
+class MigrationScriptContract extends MigrationScriptFixture {
 
     @ParameterizedTest
     @CsvSource({"0, client", "4, client", "8, client", "0, flyway", "4, flyway", "8, flyway"})
@@ -175,33 +116,6 @@ public abstract class MigrationScriptContract {
         String version = staging.history().getLast().split(" ", 2)[0];
         assertThat(output).contains("First apply the script that migrates the outbox to version " + version);
         assertThat(older.schema()).isEqualTo(before);
-    }
-
-    /** Only PostgreSQL has transactions for DDL, so only its test calls this. */
-    protected void assertChangesNothingOutsideATransaction(int format, String psqlOptions) throws Exception {
-        ScriptDatabase database = open(format);
-        String script = MailOutbox.builder(database.admin()).migrationSql();
-        List<String> before = database.schema();
-
-        assertThat(database.applyWithClient(script, psqlOptions).output()).contains("in one transaction");
-
-        assertThat(database.schema()).isEqualTo(before);
-        assertThat(MailOutbox.builder(database.admin()).migrationSql()).isEqualTo(script);
-    }
-
-    /** MySQL and MariaDB hide a table from a user without a grant on it, so only PostgreSQL's test calls this. */
-    protected void assertExplainsAMissingGrantOnTheSchema() throws SQLException {
-        ScriptDatabase database = open(8);
-        DataSource restricted = database.createUser(user);
-        Jdbc.query(database.admin(), "revoke usage on schema bookpost from " + user);
-        Path file = folder.resolve("outbox.sql");
-
-        application(restricted)
-                .withPropertyValues("bookpost.outbox.migration-script=" + file)
-                .run(context ->
-                        assertThat(context).getFailure().hasMessageContaining("check the grants in docs/databases.md"));
-
-        assertThat(file).doesNotExist();
     }
 
     @Test

@@ -26,7 +26,9 @@ import dev.bookpost.domain.outbox.store.OutboxTransactions;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
-import dev.bookpost.tests.operations.PageTextsContract;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
+import dev.bookpost.tests.operations.ConsoleFixture;
 import dev.bookpost.tests.outbox.OutboxContract;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +41,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The limit per recipient and the alert about floods, on every database. */
-public abstract class FloodContract extends PageTextsContract {
+@OnDatabases(slowOn = Dbms.H2)
+class FloodContract extends ConsoleFixture {
     private List<UUID> loop(int emails, String recipient) {
         return Stream.generate(() -> commit(welcome(recipient).group(recipient)))
                 .limit(emails)

@@ -2,10 +2,8 @@ package dev.bookpost.tests.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.alerts.OperatorAlerts;
 import dev.bookpost.application.outbox.dispatch.TestAlerts;
-import dev.bookpost.application.outbox.runtime.OutboxRuntime;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.Mail;
@@ -13,9 +11,6 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.bounces.BounceDetails;
-import dev.bookpost.domain.outbox.bounces.NewBounce;
-import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.rules.MailRules;
 import dev.bookpost.domain.outbox.store.WaitRepository;
 import dev.bookpost.http.outbox.webhook.WebhookAlertChannel;
@@ -24,8 +19,8 @@ import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.http.MockEndpoint;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ConsoleClient;
-import dev.bookpost.tests.store.StoreFixture;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,9 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -49,45 +42,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Emails that were lost without dying are reported, shown and listed, and no stop is false, on every database. */
 @Tag("slow")
-public abstract class LossContract extends StoreFixture {
-    private static final Duration HOUR = Duration.ofHours(1);
+@OnDatabases
+class LossContract extends LossFixture {
+
     private static final Reply UNKNOWN_DOMAIN = new Reply(450, "450 4.1.2 Domain not found");
-
-    private final ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(outbox));
-    private final UUID dispatcher = UUID.randomUUID();
-
-    private void report(UUID from, RelayState state) {
-        database.store.call(tx -> Optional.ofNullable(
-                tx.report(from, new DispatcherReport(state, null, 0, 0)).retryAt()));
-    }
-
-    /** Returns what a new process says before it exits, without the time from which it counts. */
-    private List<String> alerts(RelayState state) {
-        report(dispatcher, state);
-        List<String> alerts = new ArrayList<>();
-        TestAlerts.of(database.store, alerts::add, InstantSource.system()).checkAtExit();
-        return alerts.stream()
-                .map(text ->
-                        text.replaceFirst("Since .*? UTC, ", "").replaceFirst("(skipped.* until) .*? UTC", "$1 DATE"))
-                .toList();
-    }
-
-    private List<String> reports() {
-        return alerts(RelayState.REACHABLE);
-    }
-
-    private List<UUID> send(int emails, String name) {
-        List<UUID> ids = IntStream.range(0, emails)
-                .mapToObj(number -> commit(welcome(name + number + "@mail.example")))
-                .toList();
-        outbox.sendDue();
-        return ids;
-    }
-
-    private void bounce(List<UUID> ids, BounceType type, String status) {
-        ids.forEach(
-                id -> database.store.bounces().add(List.of(new NewBounce(id, type, status, BounceDetails.NONE, true))));
-    }
 
     @Test
     void bounces_are_reported_once_with_their_reason_and_their_recipients_are_exported() {
@@ -228,25 +186,6 @@ public abstract class LossContract extends StoreFixture {
             database.passTime(Duration.ofHours(20));
         }
         assertThat(isNormal).containsExactly(false, false, false, true);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "5.4.5, sending limit reached, false",
-        "5.6.0, content rejected, false",
-        "5.4.1, no such address, false",
-        "5.4.6, routing error, true"
-    })
-    void reports_and_pages_explain_a_status(String status, String meaning, boolean isGroupOfItsOwn) {
-        List<UUID> ids = send(1, "member");
-        bounce(ids, BounceType.SOFT, status);
-
-        assertThat(reports()).containsExactly("1 email has bounced (" + status + " " + meaning + ").");
-        for (String path : List.of("/", "/mails", "/mails/" + ids.getFirst())) {
-            String shown = path.equals("/") && !isGroupOfItsOwn ? meaning + "</a>" : meaning + " (" + status + ")";
-            assertThat(console.page(path)).contains("Bounced").containsIgnoringCase(shown);
-            assertThat(console.page(path + "?language=ko")).contains("반송됨").doesNotContainIgnoringCase(meaning);
-        }
     }
 
     @ParameterizedTest
@@ -400,48 +339,6 @@ public abstract class LossContract extends StoreFixture {
         builder().alerts(alerts::add).open().close();
 
         assertThat(alerts).isEmpty();
-    }
-
-    @Test
-    void the_log_at_exit_does_not_count_a_send_that_closing_finishes() {
-        CompletableFuture<SendOutcome> reply = new CompletableFuture<>();
-        CompletableFuture<Mail> started = new CompletableFuture<>();
-        gateway.answerWith(mail -> {
-            started.complete(mail);
-            return reply.join();
-        });
-        IntStream.range(0, 5).forEach(number -> commit(welcome(ANN)));
-
-        try (LogRecorder log = new LogRecorder(OutboxRuntime.class.getName())) {
-            try (JdbcMailOutbox job = builder().maxPerSecond(0.01).open()) {
-                Eventually.until(started::isDone);
-                job.drain(Duration.ZERO);
-                reply.complete(new SendOutcome.Delivered(new Reply(250, "250 OK"), false));
-            }
-
-            assertThat(log.messages())
-                    .filteredOn(line -> line.contains("still queued"))
-                    .singleElement()
-                    .asString()
-                    .startsWith("4 emails");
-        }
-    }
-
-    @Test
-    void a_test_alert_and_its_failure_are_logged_in_plain_words() throws IOException {
-        try (MockEndpoint webhook = new MockEndpoint(number -> "No");
-                LogRecorder log = new LogRecorder(AlertChannelCheck.class.getName())) {
-            webhook.status = 400;
-            outbox = builder().alertWebhook(webhook.url()).build();
-
-            String page = ConsoleClient.textOf(console.post("/alerts", ""));
-
-            assertThat(log.messages())
-                    .containsExactly(
-                            "Alert: This is a test alert from the console. No action is needed.",
-                            "Could not deliver a test alert: the webhook answered with HTTP 400 No");
-            assertThat(page).contains("The webhook answered with HTTP 400 No");
-        }
     }
 
     @Test

@@ -14,7 +14,9 @@ import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.store.WaitRepository.Wait;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.operations.SubjectSearchContract;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
+import dev.bookpost.tests.operations.ConsoleFixture;
 import dev.bookpost.tests.outbox.OutboxContract;
 import dev.bookpost.tests.store.StoreActions;
 import java.sql.Connection;
@@ -32,7 +34,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Reports and the console's headline tell the same truth, on every database. */
-public abstract class ReportContract extends SubjectSearchContract {
+@OnDatabases(slowOn = Dbms.H2)
+class ReportContract extends ConsoleFixture {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration THREE_MINUTES = Duration.ofMinutes(3);
     private static final String SPAM = "554 5.7.1 Message rejected as spam";

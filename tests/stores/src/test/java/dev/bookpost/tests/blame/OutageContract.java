@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.providers.StandIn;
 import dev.bookpost.tests.smtp.MockProvider;
 import java.io.IOException;
@@ -31,7 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The three promises with a real store, real adapters and replies that are on no list. The simulation checks the rules;
  * this checks that each store and provider gives them what they need.
  */
-public abstract class OutageContract extends WaitContract {
+@Tag("slow")
+@OnDatabases
+public class OutageContract extends WaitContract {
 
     private static final Duration MOMENT = Duration.ofMillis(30);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -264,5 +267,12 @@ public abstract class OutageContract extends WaitContract {
 
         assertThat(smtp.uploads).hasSize(2);
         assertThat(status(id).state()).isEqualTo(MailState.PENDING);
+    }
+
+    @Test
+    void an_unknown_refusal_moves_every_email_to_the_fallback() {
+        smtp.answer("DOT", "554 Glorp");
+
+        assertFailsOver(urlOf(smtp));
     }
 }

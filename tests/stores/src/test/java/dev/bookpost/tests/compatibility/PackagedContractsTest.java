@@ -2,6 +2,7 @@ package dev.bookpost.tests.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.tests.jdbc.Dbms;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -29,7 +30,7 @@ class PackagedContractsTest {
                 </settings>
                 """);
 
-        PackagedContracts.assertPass(folder, "store.H2Test$RefusedRows");
+        PackagedContracts.assertPasses(folder, Dbms.H2, "store.RefusedRowsContract");
     }
 
     /** The JDK finds an enum's constants by reflection, and the contracts do not reach every {@code EnumSet}. */
@@ -47,34 +48,27 @@ class PackagedContractsTest {
     @Tag("full")
     @Tag("databases")
     void on_h2() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(
-                folder, "store.H2Test", "operations.OperationsOnH2Test", "resend.ResendingOnH2Test");
+        PackagedContracts.assertPass(folder, Dbms.H2);
     }
 
     @Test
     @Tag("full")
     @Tag("databases")
     void on_postgresql() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(
-                folder,
-                "store.PostgresStoreTest",
-                "operations.OperationsOnPostgresTest",
-                "resend.ResendingOnPostgresTest");
+        PackagedContracts.assertPass(folder, Dbms.POSTGRESQL);
     }
 
     @Test
     @Tag("full")
     @Tag("databases")
     void on_mariadb() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(
-                folder, "store.MariaDbTest", "operations.OperationsOnMariaDbTest", "resend.ResendingOnMariaDbTest");
+        PackagedContracts.assertPass(folder, Dbms.MARIADB);
     }
 
     @Test
     @Tag("full")
     @Tag("mysql")
     void on_mysql() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(
-                folder, "store.MySqlTest", "operations.OperationsOnMySqlTest", "resend.ResendingOnMySqlTest");
+        PackagedContracts.assertPass(folder, Dbms.MYSQL);
     }
 }

@@ -23,6 +23,7 @@ import dev.bookpost.outbox.OutboxEvent.Type;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What an application's listeners hear of its emails, on every database. */
-public abstract class EventContract extends StoredEventContract {
+@OnDatabases
+class EventContract extends StoredEventContract {
 
     private static final String UNKNOWN = "550 5.1.1 사용자 unknown";
 

@@ -10,8 +10,9 @@ import dev.bookpost.outbox.OutboxEvent.Type;
 import dev.bookpost.outbox.OutboxStoreException;
 import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.store.StoreFixture;
 import dev.bookpost.tests.store.StoreUnderTest;
 import java.sql.Connection;
@@ -23,12 +24,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** Only on PostgreSQL can a lock on the whole table run into the lock timeout. */
+@OnDatabases(Dbms.POSTGRESQL)
 class LockedEventsTest extends StoreFixture {
-
-    @Override
-    protected String createDatabase() {
-        return TestDatabase.createEmpty("locked_events");
-    }
 
     @Test
     void a_failure_does_not_commit_without_its_event_when_that_meets_a_lock() throws SQLException {

@@ -8,6 +8,8 @@ import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.outbox.KafkaTransport;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.store.StoreFixture;
 import java.io.IOException;
@@ -21,11 +23,15 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.metrics.MetricsReporter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Emails pass from a publishing process to a consuming one. */
-public abstract class KafkaContract extends StoreFixture {
+@Tag("full")
+@Tag("databases")
+@OnDatabases({Dbms.MARIADB, Dbms.MYSQL})
+class KafkaContract extends StoreFixture {
 
     @Test
     void emails_can_pass_through_kafka(@TempDir Path folder) throws IOException {

@@ -8,9 +8,10 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.KafkaTransport;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.blame.OutageContract;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,22 +21,23 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 
 /** The promises also hold when emails pass through Kafka. */
 @Tag("full")
 @Tag("databases")
+@OnDatabases(Dbms.POSTGRESQL)
 class KafkaOutageTest extends OutageContract {
 
     private TestKafka broker;
     private TopicLayout layout;
 
-    @BeforeAll
+    @BeforeParameterizedClassInvocation(injectArguments = false)
     void startBroker(@TempDir Path folder) throws IOException {
         broker = TestKafka.start(folder);
     }
@@ -45,14 +47,9 @@ class KafkaOutageTest extends OutageContract {
         layout = TopicLayout.DEFAULT;
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     void stopBroker() throws IOException {
         broker.close();
-    }
-
-    @Override
-    protected String createDatabase() {
-        return TestDatabase.createEmpty("kafka_outages");
     }
 
     @Override

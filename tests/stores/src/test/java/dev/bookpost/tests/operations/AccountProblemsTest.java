@@ -10,7 +10,8 @@ import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.jdbc.H2Database;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.resend.LossConsole;
 import dev.bookpost.tests.smtp.MockProvider;
 import dev.bookpost.tests.store.StoreFixture;
@@ -27,14 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A provider that refuses our account or sender costs an email no attempt, and the operator is told the true cause. */
 @Tag("slow")
+@OnDatabases(Dbms.H2)
 class AccountProblemsTest extends StoreFixture {
 
     private final ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(outbox));
-
-    @Override
-    protected String createDatabase() {
-        return H2Database.inMemory();
-    }
 
     private MailOutboxBuilder through(MockProvider server) {
         return TestOutboxes.builderFor(database.store)

@@ -10,7 +10,8 @@ import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.bounces.DeliveryReports;
-import dev.bookpost.tests.jdbc.H2Database;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.resend.LossConsole;
 import dev.bookpost.tests.store.StoreFixture;
 import java.io.IOException;
@@ -27,15 +28,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the console says about the cause of a bounce is true, and helps. */
 @Tag("slow")
+@OnDatabases(Dbms.H2)
 class BounceCausesTest extends StoreFixture {
 
     private final ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(outbox));
     private final LossConsole losses = new LossConsole(console);
-
-    @Override
-    protected String createDatabase() {
-        return H2Database.inMemory();
-    }
 
     @Override
     protected MailOutboxBuilder builder() {

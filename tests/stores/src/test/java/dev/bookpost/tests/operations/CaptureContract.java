@@ -18,6 +18,7 @@ import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.store.StoreFixture;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Captured emails can be read, and are bounded, encrypted, expired and erased. */
-public abstract class CaptureContract extends StoreFixture {
+@OnDatabases
+class CaptureContract extends StoreFixture {
 
     private static final String BOB = "bob@mail.example";
     private static final String KEY = "0123456789abcdef0123456789abcdef";

@@ -11,7 +11,8 @@ import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.TestOutboxes;
-import dev.bookpost.tests.alerts.ReportContract;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The library's console, on every database. */
-public abstract class ConsoleContract extends ReportContract {
+@OnDatabases(slowOn = Dbms.H2)
+class ConsoleContract extends ConsoleFixture {
 
     private static final String HOSTILE = "<img src=x onerror=alert(1)>\"'{0}";
 
@@ -105,35 +107,6 @@ public abstract class ConsoleContract extends ReportContract {
         console.post("/", "do=resume");
         database.store.call(tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
                 .retryAt());
-    }
-
-    @Test
-    void the_overview_has_one_link_to_all_dead_emails() {
-        dead(welcome(ANN), Reason.GIVEN_UP, "no");
-        dead(welcome(BOB), Reason.REFUSED, "550 No");
-
-        assertThat(console.page("/")).containsOnlyOnce("?state=DEAD\"").contains("?state=DEAD\">2<");
-    }
-
-    @Test
-    void a_confirmation_says_if_addresses_will_be_unblocked() {
-        dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown user");
-        dead(welcome(BOB), Reason.REFUSED, "550 No");
-
-        assertThat(List.of(
-                        "do=requeue-all",
-                        "do=discard-all&reason=NO_SUCH_ADDRESS",
-                        "do=requeue-all&reason=NO_SUCH_ADDRESS"))
-                .map(form -> ConsoleClient.textOf(console.post("/check", form)).contains("will be unblocked"))
-                .containsExactly(false, false, true);
-    }
-
-    @Test
-    void an_error_names_the_invalid_field() {
-        assertThat(ConsoleClient.textOf(console.get("/mails?kind=a%00b"))).contains("“Type” is invalid");
-        assertThat(ConsoleClient.textOf(console.get("/mails?state=x"))).contains("“state” must be");
-        assertThat(ConsoleClient.textOf(console.get("/mails?cursor=x"))).contains("“cursor” is invalid");
-        assertThat(ConsoleClient.textOf(console.post("/mails", "id=x"))).contains("“id” is invalid");
     }
 
     @Test

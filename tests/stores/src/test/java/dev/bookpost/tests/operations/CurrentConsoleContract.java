@@ -12,6 +12,7 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.resend.LossConsole;
 import dev.bookpost.tests.store.StoreFixture;
 import java.io.IOException;
@@ -33,7 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** The console's pages and buttons stay true when things change around them. */
-abstract class CurrentConsoleContract extends StoreFixture {
+@OnDatabases
+class CurrentConsoleContract extends StoreFixture {
 
     private static final Pattern REFRESH = Pattern.compile("hx-get=\"\\.\\.([^\"]*)");
 

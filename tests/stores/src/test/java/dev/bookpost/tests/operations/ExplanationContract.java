@@ -4,94 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.dispatch.TestAlerts;
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.outbox.bounces.NewBounce;
-import dev.bookpost.domain.outbox.contents.TrackingCode;
-import dev.bookpost.outbox.JdbcMailOutbox;
-import dev.bookpost.outbox.MailOutboxBuilder;
-import dev.bookpost.outbox.OutboxConsole;
-import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.bounces.DeliveryReports;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.providers.StandIn;
-import dev.bookpost.tests.providers.Webhook;
-import dev.bookpost.tests.resend.LossConsole;
-import dev.bookpost.tests.store.StoreFixture;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A bounce's own explanation is kept, as short plain text, until erasure. That holds for SMTP and every provider, on every database. */
-abstract class ExplanationContract extends StoreFixture {
-
-    static final String BOB = "bob@mail.example";
-    static final Duration WEEK = Duration.ofDays(7);
-
-    private static final Pattern EXPLANATION = Pattern.compile("<pre id=\"explanation\">(.*?)</pre>");
-
-    final ConsoleClient console =
-            new ConsoleClient(() -> OutboxConsole.builder(outbox).showContents(true));
-    final LossConsole losses = new LossConsole(console);
-
-    @Override
-    protected MailOutboxBuilder builder() {
-        return super.builder().keepContents(WEEK);
-    }
-
-    UUID send(OutgoingEmail email) {
-        UUID id = commit(email);
-        outbox.sendDue();
-        return id;
-    }
-
-    String pageOf(UUID id) {
-        return LossConsole.plain(console.page("/mails/" + id));
-    }
-
-    /** Bounces the email that was sent last. */
-    void bounce(String status, String diagnostic) throws IOException {
-        Mail email = gateway.given().getLast();
-        assertThat(outbox.readBounce(DeliveryReports.about(email, email.recipient(), status, diagnostic)))
-                .isTrue();
-    }
-
-    /** Posts a provider's event about the email that was sent last, with the stand-in's JSON edited. */
-    void post(String provider, StandIn.Event event, UnaryOperator<String> edit) {
-        Mail email = gateway.given().getLast();
-        String tag = new TrackingCode(email.id(), email.trackingId()).text().replace('.', '_');
-        try (StandIn standIn = StandIn.of(provider);
-                JdbcMailOutbox receiver = TestOutboxes.builderFor(database.store)
-                        .url(standIn.url())
-                        .from("hello@shop.example")
-                        .build()) {
-            String json = standIn.eventJson(
-                            event, new StandIn.Email("id-" + email.id(), email.recipient(), tag), Instant.now())
-                    .toString();
-            Webhook request = standIn.sign(edit.apply(json), Instant.now());
-            assertThat(receiver.receiveWebhook(provider, request::header, new ByteArrayInputStream(request.bytes())))
-                    .isEqualTo(200);
-        }
-    }
-
-    private String explanationOf(UUID id) {
-        return EXPLANATION
-                .matcher(console.page("/mails/" + id))
-                .results()
-                .map(found -> found.group(1))
-                .findAny()
-                .orElseThrow();
-    }
+@Tag("slow")
+@OnDatabases
+class ExplanationContract extends BounceFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"smtp", "ses", "resend", "postmark"})
@@ -127,22 +58,6 @@ abstract class ExplanationContract extends StoreFixture {
 
         outbox.erase(ANN);
         assertThat(database.dump()).doesNotContain("very long");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "https://shop.example/reset?token=\r\n  s3cret",
-                "가게.kr/s3cret",
-                "/reset?token=s3cret",
-                "hxxps[:]//shop[.]example/r?t=s3cret"
-            })
-    void a_link_is_removed_even_if_it_is_folded_or_disguised(String link) throws IOException {
-        UUID id = send(welcome(ANN));
-
-        bounce("5.7.1", "550 Bad URI " + link + " found");
-
-        assertThat(explanationOf(id)).isEqualTo("550 Bad URI [link] found");
     }
 
     @Test

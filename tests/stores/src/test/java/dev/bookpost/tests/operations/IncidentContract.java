@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.OutboxContract;
 import dev.bookpost.tests.store.StoreFixture;
 import java.time.Duration;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** Unblocking addresses and discarding wrong emails after an incident, on every database. */
 @Tag("slow")
-public abstract class IncidentContract extends StoreFixture {
+@OnDatabases
+class IncidentContract extends StoreFixture {
     private static final String UNKNOWN = "550 5.1.1 Unknown";
     private static final String SINCE = "/suppressions?since=2020-01-01T00:00";
 

@@ -17,7 +17,9 @@ import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.resend.LossConsole;
 import dev.bookpost.tests.store.StoreFixture;
 import dev.bookpost.tests.store.StoreUnderTest;
@@ -50,7 +52,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("full")
 @Tag("databases")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-public abstract class LargeConsoleContract extends StoreFixture {
+@OnDatabases({Dbms.POSTGRESQL, Dbms.MARIADB, Dbms.MYSQL})
+class LargeConsoleContract extends StoreFixture {
 
     private static final Duration WEEK = Duration.ofDays(7);
 

@@ -30,8 +30,9 @@ import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OperatorRepository.DeadFilter;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.OutboxContract;
-import dev.bookpost.tests.store.StoreFixture;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,21 +44,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What operators see and do, on every database, also while dispatchers work on the same emails. */
-abstract class OperatorContract extends StoreFixture {
+@OnDatabases(slowOn = Dbms.H2)
+class OperatorContract extends ConsoleFixture {
 
-    protected static final String BOB = "bob@mail.example";
     static final Set<MailState> ANY_STATE = EnumSet.allOf(MailState.class);
     private static final String OPERATOR = "운영자";
     private static final DeadFilter ANY_DEAD = new DeadFilter(EmailQuery.ANY, null);
-
-    <R> R manage(Function<OperatorRepository, R> work) {
-        return database.store.manage(work);
-    }
 
     private Operations operations() {
         return new Operations(database.store, new Operator(OPERATOR, true, true));

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.health.DispatcherReport;
-import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.mime.StoredMessage;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import jakarta.mail.internet.MimeMessage;
 import java.time.Duration;
 import java.util.List;
@@ -20,8 +19,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What the console says about emails is true, and gives no secret away. */
-public abstract class PageTextsContract extends SearchContract {
-    protected final ConsoleClient withoutContents = new ConsoleClient(() -> OutboxConsole.builder(outbox));
+@OnDatabases(slowOn = Dbms.H2)
+class PageTextsContract extends ConsoleFixture {
 
     @Test
     void dead_emails_are_not_all_labelled_with_the_reply_to_one_of_them() {
@@ -47,38 +46,6 @@ public abstract class PageTextsContract extends SearchContract {
     }
 
     @Test
-    void a_link_that_a_reply_quotes_is_hidden_with_the_contents() {
-        String reply = "550 Blocked URL https://shop.example/reset?token=s3cret and shop.example/r/s3cret";
-        UUID id = dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, reply);
-        database.store.call(tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REJECTING, reply, 0, 0))
-                .retryAt());
-
-        assertThat(List.of("/", "/mails/" + id, "/suppressions"))
-                .map(withoutContents::page)
-                .allSatisfy(page ->
-                        assertThat(page).contains("https://shop.example/...").doesNotContain("s3cret"));
-        assertThat(console.page("/mails/" + id)).contains(reply);
-    }
-
-    @Test
-    void an_unsent_email_shows_its_subject_with_its_contents() {
-        UUID id = dead(welcome(ANN).subject("Invoice 7"), Reason.REFUSED, "no");
-
-        assertThat(console.page("/mails/" + id)).contains("<h1>Invoice 7");
-        assertThat(withoutContents.page("/mails/" + id)).doesNotContain("Invoice 7");
-    }
-
-    @Test
-    void a_preview_has_no_element_that_opens_a_connection() {
-        UUID id =
-                commit(welcome(ANN).html("<LINK/rel=preconnect href=x><iframe\nsrc=x></iframe><frame src=x><p>Hello"));
-
-        assertThat(console.page("/mails/" + id + "/preview"))
-                .contains("<p>Hello")
-                .doesNotContainIgnoringCase("<link", "<iframe", "<frame");
-    }
-
-    @Test
     void every_change_is_logged_with_its_user() {
         dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1");
 
@@ -93,13 +60,6 @@ public abstract class PageTextsContract extends SearchContract {
                         "Inbox cleared by operator",
                         "Test email requested by operator",
                         "Address unblocked by operator");
-    }
-
-    @Test
-    void the_overview_says_whether_alerts_are_set_up() {
-        assertThat(console.page("/")).contains("alertWebhook");
-        outbox = builder().alerts(message -> {}).build();
-        assertThat(console.page("/")).contains("Alerts are set up");
     }
 
     @Test
@@ -165,28 +125,5 @@ public abstract class PageTextsContract extends SearchContract {
         assertThat(lines.getLast())
                 .contains(ANN, ",\"'=1+1, \"\"x\"\"\",", ",\"'007\",")
                 .endsWith(",\"'@SUM(A1) https://a.example/...\",");
-    }
-
-    @Test
-    void a_refused_login_is_called_a_stop_as_in_the_alert() {
-        database.store.call(
-                tx -> tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.PASSWORD_REFUSED, "535 No", 0, 0))
-                        .retryAt());
-
-        assertThat(console.page("/")).contains("Sending has stopped").doesNotContain("Sending is delayed");
-    }
-
-    @Test
-    void a_discard_is_not_announced_with_a_green_tick() {
-        dead(welcome(ANN), Reason.REFUSED, "no");
-
-        assertThat(ask("do=discard-all")).doesNotContain("state ok");
-        assertThat(ask("do=requeue-all")).contains("state ok");
-    }
-
-    @Test
-    void the_history_of_an_email_has_seconds() {
-        assertThat(console.page("/mails/" + dead(welcome(ANN), Reason.REFUSED, "550 No")))
-                .containsPattern("Refused</strong> <span[^>]*>[^<]*\\d\\d:\\d\\d:\\d\\d<");
     }
 }

@@ -19,6 +19,7 @@ import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.ProvisionalOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.OutboxContract;
 import dev.bookpost.tests.resend.LossConsole;
 import dev.bookpost.tests.store.StoreFixture;
@@ -33,11 +34,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An email that waits for another transaction, and what an operator sees after that has rolled back, on every database. */
-public abstract class ProvisionalContract extends StoreFixture {
+@OnDatabases
+class ProvisionalContract extends StoreFixture {
 
     private static final String BOB = "bob@mail.example";
 
@@ -88,7 +89,6 @@ public abstract class ProvisionalContract extends StoreFixture {
     }
 
     @Test
-    @Tag("slow")
     void many_rollbacks_do_not_hide_an_older_loss() {
         dead(welcome(ANN), Reason.REFUSED, "550 No");
         database.passTime(Duration.ofHours(1));

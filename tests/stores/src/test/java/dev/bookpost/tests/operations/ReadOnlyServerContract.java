@@ -11,7 +11,9 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.providers.StandIn;
 import dev.bookpost.tests.providers.Webhook;
 import dev.bookpost.tests.store.StoreFixture;
@@ -20,11 +22,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** A console names a read-only server. H2 cannot become read-only while it is open. */
-public abstract class ReadOnlyServerContract extends StoreFixture {
+@Tag("slow")
+@OnDatabases({Dbms.POSTGRESQL, Dbms.MARIADB, Dbms.MYSQL})
+class ReadOnlyServerContract extends StoreFixture {
     private static final String READ_ONLY = "The database is read-only";
     private static final String WARNING = "Don’t restart this process yet";
 

@@ -10,12 +10,12 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.contents.References;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxActions;
-import dev.bookpost.outbox.OutboxConsole;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.OutboxContract;
 import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -23,19 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Finding emails in the console, and discarding the queued ones that a search has found, on every database. */
-abstract class SearchContract extends OperatorContract {
-    protected final ConsoleClient console = new ConsoleClient(
-            () -> OutboxConsole.builder(outbox).showContents(true).timeZone(ZoneOffset.UTC));
-
-    protected String ask(String form) {
-        return ConsoleClient.textOf(console.post("/check", form));
-    }
-
-    protected void confirm(String question) {
-        assertThat(console.post("/mails", ConsoleClient.hiddenFieldsOf(question))
-                        .status())
-                .isEqualTo(303);
-    }
+@OnDatabases(slowOn = Dbms.H2)
+class SearchContract extends ConsoleFixture {
 
     private String search(String text) {
         return console.page("/mails?q=" + URLEncoder.encode(text, UTF_8));
@@ -104,42 +93,6 @@ abstract class SearchContract extends OperatorContract {
         assertThat(dead)
                 .map(id -> status(id).state())
                 .containsExactly(MailState.DEAD, MailState.PENDING, MailState.DEAD);
-    }
-
-    @Test
-    void a_misspelled_or_unconfirmed_discard_changes_nothing() {
-        dead(welcome(ANN), Reason.REFUSED, "no");
-        commit(welcome(ANN));
-
-        assertThat(List.of(
-                        "do=discard-all&knid=bug",
-                        "do=discard-queued-all&upTo=99999999&matched=1&knid=bug",
-                        "do=discard-queued-all&upTo=99999999",
-                        "do=discard-queued-all",
-                        "do=discard-queud-all"))
-                .allSatisfy(form -> assertThat(console.post("/mails", form).status())
-                        .as(form)
-                        .isEqualTo(400));
-        assertThat(List.of(outbox.stats().dead(), outbox.stats().pending())).containsOnly(1);
-    }
-
-    @Test
-    void an_action_on_all_results_is_offered_only_if_it_would_be_accepted() {
-        dead(welcome(ANN), Reason.REFUSED, "no");
-
-        assertThat(List.of("ann", "ann@mail", ANN, "mail.example"))
-                .map(text -> console.page("/mails?state=DEAD&q=" + text).contains("requeue-all"))
-                .containsExactly(false, false, true, true);
-    }
-
-    @Test
-    void links_lead_back_to_the_search() {
-        UUID id = dead(welcome(ANN), Reason.REFUSED, "no");
-        String search = "?state=DEAD&amp;kind=email\"";
-
-        assertThat(console.page("/mails?state=DEAD&kind=email")).contains(id + search);
-        assertThat(console.page("/mails/" + id + "?state=DEAD&kind=email")).contains("/mails" + search);
-        assertThat(ask("do=requeue-all&state=DEAD&kind=email")).contains("/mails" + search);
     }
 
     @Test
@@ -216,15 +169,5 @@ abstract class SearchContract extends OperatorContract {
                 .doesNotContainPattern("id=.q.[^>]*maxlength");
         assertThat(ConsoleClient.textOf(console.get("/mails?q=" + "a".repeat(2_001))))
                 .contains("2,000 characters");
-    }
-
-    @Test
-    void a_search_with_a_misspelled_filter_offers_no_action_on_all_results() {
-        commit(welcome(ANN));
-
-        assertThat(console.page("/mails?state=waiting&since=2020-01-01")).contains("discard-queued-all");
-        assertThat(console.page("/mails?state=waiting&snce=2999-01-01"))
-                .contains(ANN)
-                .doesNotContain("discard-queued-all");
     }
 }

@@ -3,19 +3,20 @@ package dev.bookpost.tests.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.operations.Tab;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.tests.alerts.FloodContract;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import java.net.URLEncoder;
 import java.text.Normalizer;
-import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Searching, resending, discarding and exporting by an encrypted subject, on every database. */
-public abstract class SubjectSearchContract extends FloodContract {
+@OnDatabases(slowOn = Dbms.H2)
+class SubjectSearchContract extends ConsoleFixture {
+
     private static final String WRONG = "Your subscription has expired";
     private static final String RESET = "Reset your password";
 
@@ -53,16 +54,6 @@ public abstract class SubjectSearchContract extends FloodContract {
         outbox = builder().build();
 
         assertThat(ask("do=discard-queued-all&subject=expired")).contains("Nothing to discard");
-    }
-
-    @Test
-    void a_search_that_finds_nothing_offers_the_subject_search() {
-        keepSubjects();
-        commit(welcome(ANN).subject(WRONG));
-
-        assertThat(console.page("/mails?state=WAITING&q=has+expired"))
-                .contains("No matching emails", "?state=WAITING&amp;subject=has+expired");
-        assertThat(console.page("/mails?q=" + "a".repeat(300))).doesNotContain("subject=");
     }
 
     @Test
@@ -159,33 +150,5 @@ public abstract class SubjectSearchContract extends FloodContract {
         confirm(ask("do=discard-queued-all&" + ConsoleClient.hiddenFieldsOf(form)));
         assertThat(Stream.of(shown, later).map(id -> status(id).state()))
                 .containsExactly(MailState.DISCARDED, MailState.PENDING);
-    }
-
-    @Test
-    void a_misspelled_filter_is_named_by_the_list_and_by_the_export() {
-        UUID id = commit(welcome(ANN));
-
-        assertThat(console.page("/mails?subjct=x")).contains("“subjct” is not a filter");
-        assertThat(console.page("/mails?%3Cb%3E=x&language=ko")).contains("“&lt;b&gt;”");
-        assertThat(console.page("/mails?subject=x&discarded=1&language=en")).doesNotContain("is not a filter");
-        assertThat(console.page("/export?subjct=x")).contains(id.toString());
-        assertThat(fileNameOf("/export?subjct=x")).isEqualTo("emails-ignoring-subjct.csv");
-        assertThat(fileNameOf("/export?..%2F%0D%0Aa%22=x")).isEqualTo("emails-ignoring-a.csv");
-        assertThat(fileNameOf("/export?state=WAITING&language=en")).isEqualTo("emails.csv");
-    }
-
-    private String fileNameOf(String url) {
-        return console.get(url).headers().get("Content-Disposition").replaceFirst(".*''", "");
-    }
-
-    @Test
-    void an_unknown_state_or_reason_is_answered_with_the_valid_ones() {
-        for (String path : List.of("/mails?language=en", "/export?language=en", "/mails?language=ko")) {
-            assertThat(console.get(path + "&state=PENDING").status()).isEqualTo(400);
-            assertThat(ConsoleClient.textOf(console.get(path + "&state=PENDING")))
-                    .contains(Stream.of(Tab.values()).map(Enum::name).toList());
-            assertThat(ConsoleClient.textOf(console.get(path + "&reason=SPAM")))
-                    .contains(Stream.of(Reason.values()).map(Enum::name).toList());
-        }
     }
 }

@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.providers.StandIn;
 import dev.bookpost.tests.resend.LossConsole;
 import java.io.IOException;
@@ -19,79 +20,25 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An email's page, and Suppressions, tell a support agent what happened and what to do next, on every database. */
-public abstract class SupportContract extends ExplanationContract {
+@Tag("slow")
+@OnDatabases
+class SupportContract extends BounceFixture {
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            5.2.2   | Mailbox full (5.2.2)                   | free some space
-            5.7.1   | Rejected as spam or by policy (5.7.1)  | have your sender address allowed
-            5.1.1   | The address does not exist             | If it was mistyped
-            5.7.27  | Sender authentication failed (5.7.27)  | SPF, DKIM and DMARC
-            5.7.30  | Sender authentication failed (5.7.30)  | SPF, DKIM and DMARC
-            4.7.31  | Sender authentication failed (4.7.31)  | SPF, DKIM and DMARC
-            5.7.32  | Sender authentication failed (5.7.32)  | SPF, DKIM and DMARC
-            5.7.40  | Sender authentication failed (5.7.40)  | SPF, DKIM and DMARC
-            5.7.509 | Sender authentication failed (5.7.509) | SPF, DKIM and DMARC
-            5.7.515 | Sender authentication failed (5.7.515) | SPF, DKIM and DMARC
-            5.1.0   | Address rejected (5.1.0)               | Read the bounce
-            5.2.0   | Mailbox error (5.2.0)                  | Read the bounce
-            5.0.0   | Bounced without a clear cause (5.0.0)  | Read the bounce
-            """)
-    void a_bounced_email_has_its_cause_its_explanation_and_the_next_step(String status, String cause, String step)
-            throws IOException {
-        UUID id = send(welcome(ANN));
-
-        bounce(status, "550 Sorry about that");
-
-        assertThat(pageOf(id))
-                .contains("Bounced " + cause, "550 Sorry about that", step)
-                .doesNotContain("Sent");
-        assertThat(LossConsole.plain(console.page("/mails"))).contains("Bounced " + cause);
-        assertThat(console.page("/mails/" + id + "?language=ko"))
-                .contains("반송됨")
-                .doesNotContain(step);
-        assertThat(console.page("/export?state=SENT"))
-                .contains("last_reply,bounce\r\n", "\"SENT\"", status + "; 550 Sorry about that\"");
+    @Test
+    void a_bounced_email_has_its_cause_its_explanation_and_the_next_step() throws IOException {
+        assertExplains("5.2.2", "Mailbox full (5.2.2)", "free some space");
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            5.1.0   | sender rejected                   | Sender address rejected      | this address can receive email
-            5.7.1   | rejected per DMARC policy         | Sender authentication failed | SPF, DKIM and DMARC
-            5.0.0   | SPF check failed                  | Sender authentication failed | SPF, DKIM and DMARC
-            5.1.90  | Sorry                             | Sending limit reached        | until the limit resets
-            4.7.28  | Your DKIM domain is rate limited  | Sending limit reached        | until the limit resets
-            5.7.233 | Sorry                             | Sending limit reached        | until the limit resets
-            5.7.25  | Sorry                             | No reverse DNS               | (PTR) record
-            5.7.1   | cannot find your reverse hostname | No reverse DNS               | (PTR) record
-            5.3.4   | Sorry                             | Message too large            | in another way
-            5.2.2   | 메일함 용량 초과 📪                 | Mailbox full                 | free some space
-            """)
-    void every_source_gives_the_true_cause_and_the_words(String status, String words, String cause, String step)
-            throws IOException {
-        for (String source : List.of("smtp", "ses", "resend", "postmark")) {
-            UUID id = send(welcome(ANN));
-
-            if (source.equals("smtp")) {
-                bounce(status, "550 " + words);
-            } else {
-                post(
-                        source,
-                        StandIn.Event.HARD_BOUNCE,
-                        json -> json.replace("5.1.1", status).replace("user unknown", words));
-            }
-
-            assertThat(pageOf(id))
-                    .as(source)
-                    .contains("Bounced " + cause, words, step)
-                    .doesNotContain("Check the address", "has been suppressed");
-        }
+    @Test
+    void every_source_gives_the_true_cause_and_the_words() throws IOException {
+        assertEverySourceExplains("5.2.2", "메일함 용량 초과 📪", "Mailbox full", "free some space");
     }
 
     @Test

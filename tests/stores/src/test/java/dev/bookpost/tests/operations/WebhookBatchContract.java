@@ -10,6 +10,7 @@ import dev.bookpost.outbox.OutboxEvent;
 import dev.bookpost.outbox.OutboxListener;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.providers.StandIn;
 import dev.bookpost.tests.providers.StandIn.Event;
 import dev.bookpost.tests.providers.Webhook;
@@ -27,10 +28,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** SendGrid posts up to a few thousand events in one request, and repeats it if the answer is late. */
-abstract class WebhookBatchContract extends WebhookFixture {
+@Tag("slow")
+@OnDatabases
+class WebhookBatchContract extends WebhookFixture {
 
     private final List<OutboxEvent> bounces = new CopyOnWriteArrayList<>();
 

@@ -13,6 +13,7 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxEvent;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.providers.EventSource;
 import dev.bookpost.tests.providers.SmtpStandIn;
 import dev.bookpost.tests.providers.StandIn;
@@ -30,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +39,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whichever provider sends an email, its events say what became of it, on every database. */
-abstract class WebhookContract extends WebhookFixture {
+@Tag("slow")
+@OnDatabases
+class WebhookContract extends WebhookFixture {
 
     @ParameterizedTest
     @MethodSource(EventSource.ALL)

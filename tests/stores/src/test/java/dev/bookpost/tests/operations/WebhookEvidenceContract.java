@@ -3,6 +3,7 @@ package dev.bookpost.tests.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.dispatch.TestAlerts;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.providers.EventSource;
 import dev.bookpost.tests.providers.StandIn.Event;
 import dev.bookpost.tests.providers.Webhook;
@@ -12,12 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** "Undelivered 0" is shown only for a webhook that is known to work. */
-abstract class WebhookEvidenceContract extends WebhookFixture {
+@Tag("slow")
+@OnDatabases
+class WebhookEvidenceContract extends WebhookFixture {
 
     private static final String WARNING = "webhook are being refused";
 

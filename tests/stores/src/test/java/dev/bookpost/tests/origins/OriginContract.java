@@ -21,6 +21,7 @@ import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.outbox.OutboxContract;
 import dev.bookpost.tests.smtp.MockProvider;
@@ -42,7 +43,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who sends an email when processes with different settings share the outbox, on every database. */
-public abstract class OriginContract extends StoreFixture {
+@OnDatabases
+class OriginContract extends StoreFixture {
 
     private static final String REMOTE = "smtp.mail.example";
 

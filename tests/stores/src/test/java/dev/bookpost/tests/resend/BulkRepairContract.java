@@ -18,6 +18,8 @@ import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.spring.internal.actuator.MailOutboxEndpoint;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.bounces.DeliveryReports;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ConsoleClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 /** An action on many dead or undelivered emails takes only what the operator saw, and delays nothing urgent, on every database. */
-abstract class BulkRepairContract extends OpenLossContract {
+@OnDatabases(slowOn = Dbms.H2)
+class BulkRepairContract extends ResendFixture {
 
     private static final Pattern DATE = Pattern.compile("(?m)^Date: (.*)\r\n");
 

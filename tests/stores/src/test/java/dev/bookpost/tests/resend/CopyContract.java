@@ -3,20 +3,12 @@ package dev.bookpost.tests.resend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.application.outbox.operations.Operations;
-import dev.bookpost.application.outbox.operations.Operator;
 import dev.bookpost.application.outbox.resend.CopyRequest;
-import dev.bookpost.application.outbox.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.ActionResult;
-import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.bounces.BounceDetails;
-import dev.bookpost.domain.outbox.bounces.NewBounce;
-import dev.bookpost.domain.outbox.capture.MailPreview;
 import dev.bookpost.domain.outbox.contents.Envelope;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
@@ -24,6 +16,8 @@ import dev.bookpost.outbox.ResendResult.Outcome;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.payload.Payloads;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.outbox.OutboxContract;
 import jakarta.mail.MessagingException;
@@ -33,34 +27,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Sending a copy of one email, on every database. */
-abstract class CopyContract extends KeepingPrivilegesContract {
-
-    UUID bounced(OutgoingEmail email) {
-        return bounce(send(email));
-    }
-
-    UUID bounce(UUID id) {
-        database.store.bounces().add(List.of(new NewBounce(id, BounceType.SOFT, "5.7.26", BounceDetails.NONE, true)));
-        return id;
-    }
-
-    /** Sends what is due, and returns the subjects in order. */
-    List<String> deliver() {
-        gateway.given().clear();
-        outbox.sendDue();
-        return sent().stream().map(MessageContent::subject).toList();
-    }
-
-    static OutgoingEmail inGroup(String subject) {
-        return welcome(ANN).subject(subject).kind(subject).group("order-7");
-    }
+@OnDatabases(slowOn = Dbms.H2)
+class CopyContract extends ResendFixture {
 
     @Test
     void a_copy_is_a_new_email_with_the_same_contents_for_one_recipient() throws IOException {
@@ -190,26 +163,6 @@ abstract class CopyContract extends KeepingPrivilegesContract {
         outbox.resend(receipt);
         outbox.resend(skipped);
         assertThat(deliver()).containsExactly("receipt", "shipped");
-    }
-
-    /** Returns the use case, with a step that runs once in its transaction, after it has locked and read the email. */
-    ResendEmailsUseCase interruptedBy(Runnable step) {
-        AtomicBoolean isFirst = new AtomicBoolean(true);
-        MailPreview preview = new MailPreview() {
-            @Override
-            public Optional<String> show(Mail mail, MailPreview.Part part) {
-                return Optional.empty();
-            }
-
-            @Override
-            public boolean canDecrypt(Mail mail) {
-                if (isFirst.getAndSet(false)) {
-                    step.run();
-                }
-                return true;
-            }
-        };
-        return ResendEmailsUseCase.of(new Operations(database.store, new Operator("ann", true, true)), preview);
     }
 
     @Test

@@ -17,7 +17,9 @@ import dev.bookpost.domain.outbox.store.OperatorRepository;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.domain.outbox.store.Portions;
 import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.store.StoreFixture;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -33,7 +35,8 @@ import org.junit.jupiter.api.Test;
 /** No transaction deletes or moves more contents than MySQL's Group Replication would take. PostgreSQL logs no deleted contents. */
 @Tag("full")
 @Tag("resend")
-public abstract class DeletionSizeContract extends StoreFixture {
+@OnDatabases({Dbms.H2, Dbms.MARIADB, Dbms.MYSQL})
+class DeletionSizeContract extends StoreFixture {
 
     private static final int EMAILS = 40;
     private static final int BYTES = 1_000_000;

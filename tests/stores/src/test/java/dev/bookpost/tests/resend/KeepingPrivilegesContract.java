@@ -19,7 +19,9 @@ import dev.bookpost.outbox.OutboxEvent;
 import dev.bookpost.outbox.ResendResult.Outcome;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ConsoleClient;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +32,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A database user who lacks rights on the tables for resending can do everything else. */
-abstract class KeepingPrivilegesContract extends KeptContentsContract {
+@OnDatabases(slowOn = Dbms.H2)
+class KeepingPrivilegesContract extends ResendFixture {
+
     private static final String ALL = "select, insert, update, delete";
 
     private final List<OutboxEvent> heard = new CopyOnWriteArrayList<>();

@@ -6,19 +6,15 @@ import dev.bookpost.application.outbox.resend.KeptRetention;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
-import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.ResendResult;
 import dev.bookpost.outbox.ResendResult.Outcome;
-import dev.bookpost.smtp.outbox.mime.StoredMessage;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ConsoleClient;
-import dev.bookpost.tests.store.StoreFixture;
-import jakarta.mail.MessagingException;
-import jakarta.mail.internet.MimeMessage;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,35 +25,10 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Which finished emails keep their contents, and for how long, on every database. */
-abstract class KeptContentsContract extends StoreFixture {
-    static final String BOB = "bob@mail.example";
-    static final Duration WEEK = Duration.ofDays(7);
+@OnDatabases(slowOn = Dbms.H2)
+class KeptContentsContract extends ResendFixture {
+
     private static final String SECRET = "s3cret-words";
-
-    final ConsoleClient console =
-            new ConsoleClient(() -> OutboxConsole.builder(outbox).showContents(true));
-
-    @Override
-    protected MailOutboxBuilder builder() {
-        return super.builder().keepContents(WEEK);
-    }
-
-    UUID send(OutgoingEmail email) {
-        UUID id = commit(email);
-        outbox.sendDue();
-        return id;
-    }
-
-    void assertRefused(UUID id, Outcome why) {
-        int queued = outbox.stats().pending();
-        assertThat(outbox.resend(id)).isEqualTo(new ResendResult(why, null));
-        assertThat(outbox.stats().pending()).isEqualTo(queued);
-    }
-
-    static MimeMessage message(String headers) throws MessagingException {
-        return new StoredMessage(
-                ("To: " + ANN + "\r\nSubject: Hello\r\n" + headers + "\r\n\r\nHello").getBytes(StandardCharsets.UTF_8));
-    }
 
     private static OutgoingEmail secret(String address) {
         return welcome(address).text(SECRET);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.resend.KeptRetention;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
-import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.health.UndeliveredEmail;
 import dev.bookpost.domain.outbox.health.UndeliveredList;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
@@ -14,7 +13,9 @@ import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ConsoleClient;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
@@ -32,7 +33,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,14 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console stays cheap and exact when many emails are lost, on every database. */
-abstract class LargeIncidentContract extends TruthfulConsoleContract {
-
-    private void addLosses(int emails) {
-        UUID first = send(welcome(BOB).kind("news"));
-        database.addHistory(emails - 1, "concat('reader', n, '@mail.example')");
-        database.keepAllLike(first);
-        database.bounceAllSent();
-    }
+@OnDatabases(slowOn = Dbms.H2)
+class LargeIncidentContract extends ResendFixture {
 
     private List<UUID> marked() {
         return Jdbc.query(
@@ -57,12 +51,6 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
                 .stream()
                 .map(UUID::fromString)
                 .toList();
-    }
-
-    /** Leaves the data as a process of 0.10 would have written it. */
-    void removeMarks() {
-        Stream.of(database.resendTable("bounce"), database.historyTable())
-                .forEach(table -> Jdbc.query(database.pool, "update " + table + " set settled = false"));
     }
 
     @ParameterizedTest
@@ -135,26 +123,6 @@ abstract class LargeIncidentContract extends TruthfulConsoleContract {
                 .containsAll(plain)
                 .contains(twice, copy, uncertain)
                 .hasSize(plain.size() + 3);
-    }
-
-    private UUID report(UUID id, BounceType type, @Nullable String status, BounceDetails details) {
-        database.store.bounces().add(List.of(new NewBounce(id, type, status, details, true)));
-        return id;
-    }
-
-    @Test
-    @Tag("slow")
-    void a_long_list_has_plain_and_other_losses_in_one_order() {
-        addLosses(2_000);
-        UUID older = bounced(ANN, "Hello", BounceType.SOFT, "5.2.2");
-        UUID copy =
-                outbox.resend(bounced(ANN, "Hello", BounceType.SOFT, "5.2.2")).id();
-        deliver();
-        report(copy, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
-        UUID newer = bounced(ANN, "Hello", BounceType.SOFT, "5.2.2");
-
-        assertThat(losses.listed("?state=UNDELIVERED&cause=5.2.2")).containsExactly(newer, copy, older);
-        assertThat(losses.undelivered()).hasSize(2_003).startsWith(newer, copy, older);
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.resend.KeepPolicy;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.resend.LossModel.Email;
 import dev.bookpost.tests.resend.LossModel.Fate;
 import java.time.Duration;
@@ -36,7 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mixes bounces, skips, groups, uncertain emails, missing marks, copies, corrections, dismissals, erasure and retention with two operators, and checks the console after each step. */
-public abstract class MixedLossesContract extends LargeIncidentContract {
+@Tag("slow")
+@OnDatabases
+class MixedLossesContract extends ResendFixture {
 
     private static final int STEPS = 120;
     private static final List<String> PEOPLE = List.of(ANN, BOB, "eve@mail.example", "joe@mail.example", OPERATOR);
@@ -54,7 +57,6 @@ public abstract class MixedLossesContract extends LargeIncidentContract {
     private int today;
 
     @Test
-    @Tag("slow")
     void every_loss_is_open_repaired_or_dismissed_and_each_count_equals_its_list() {
         runWithSeed(0);
     }
@@ -334,5 +336,19 @@ public abstract class MixedLossesContract extends LargeIncidentContract {
             // A discarded copy outlasts the emails that it could reopen.
             email.fate = today - email.day > retention.toDays() ? Fate.GONE : email.fate;
         }
+    }
+
+    @Test
+    void a_long_list_has_plain_and_other_losses_in_one_order() {
+        addLosses(2_000);
+        UUID older = bounced(ANN, "Hello", BounceType.SOFT, "5.2.2");
+        UUID copy =
+                outbox.resend(bounced(ANN, "Hello", BounceType.SOFT, "5.2.2")).id();
+        deliver();
+        report(copy, BounceType.SOFT, "5.2.2", BounceDetails.NONE);
+        UUID newer = bounced(ANN, "Hello", BounceType.SOFT, "5.2.2");
+
+        assertThat(losses.listed("?state=UNDELIVERED&cause=5.2.2")).containsExactly(newer, copy, older);
+        assertThat(losses.undelivered()).hasSize(2_003).startsWith(newer, copy, older);
     }
 }

@@ -9,6 +9,7 @@ import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.ResendResult;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.store.StoreFixture;
 import java.time.Duration;
@@ -20,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An email that was never sent can be recovered with default settings, on every database. */
-public abstract class NeverSentContract extends StoreFixture {
+@OnDatabases
+class NeverSentContract extends StoreFixture {
 
     private static final Duration FORTY_DAYS = Duration.ofDays(40);
 

@@ -7,20 +7,13 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.bounces.BounceDetails;
-import dev.bookpost.domain.outbox.bounces.NewBounce;
-import dev.bookpost.domain.outbox.health.DispatcherReport;
-import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.ResendResult;
-import dev.bookpost.tests.operations.ConsoleClient;
-import dev.bookpost.tests.outbox.OutboxContract;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -28,34 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A loss stays open, and visible, until someone repairs or dismisses it, on every database. */
-abstract class OpenLossContract extends ResendAllContract {
-
-    static final Duration DAY = Duration.ofDays(1);
-    static final String OPERATOR = "me@shop.example";
-
-    final LossConsole losses = new LossConsole(console);
-
-    UUID bounced(String address, String subject, BounceType type, String status) {
-        UUID id = send(welcome(address).subject(subject));
-        database.store.bounces().add(List.of(new NewBounce(id, type, status, BounceDetails.NONE, true)));
-        return id;
-    }
-
-    UUID die(UUID id) {
-        return end(id, OutboxContract.ended(MailState.DEAD, Reason.REFUSED), new Reply(550, "550 No"));
-    }
-
-    String overview() {
-        database.store.call(tx ->
-                Optional.ofNullable(tx.report(UUID.randomUUID(), new DispatcherReport(RelayState.REACHABLE, null, 0, 0))
-                        .retryAt()));
-        return console.page("/");
-    }
-
-    /** Submits a form of the email's page. */
-    OutboxConsole.Response submit(UUID id, String fields) {
-        return console.post("/mails/" + id, ConsoleClient.hiddenFieldsOf(console.page("/mails/" + id)) + "&" + fields);
-    }
+@OnDatabases(slowOn = Dbms.H2)
+class OpenLossContract extends ResendFixture {
 
     private static String largestTextOf(String page) {
         return LossConsole.plain(page.substring(page.indexOf("<h1"), page.indexOf("</h1>")))

@@ -6,7 +6,8 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.TestOutboxes;
-import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.providers.StandIn;
 import dev.bookpost.tests.providers.Webhook;
 import dev.bookpost.tests.smtp.MockProvider;
@@ -23,14 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every provider takes a copy as a new email, and delivers it to one recipient. */
 @Tag("slow")
+@OnDatabases(Dbms.POSTGRESQL)
 class ProviderResendTest extends StoreFixture {
     private static final String BOB = "bob@mail.example";
     private static final String CAT = "cat@mail.example";
-
-    @Override
-    protected String createDatabase() {
-        return TestDatabase.createEmpty("provider_resend");
-    }
 
     private MailOutboxBuilder sendingThrough(String url) {
         return TestOutboxes.builderFor(database.store)
@@ -41,7 +38,7 @@ class ProviderResendTest extends StoreFixture {
 
     /** Sends an email to Ann and Bob, and then a copy each to Ann and Cat. */
     private void sendAndCopy() throws Exception {
-        UUID id = commit(OutgoingEmail.of(KeptContentsContract.message("Cc: " + BOB)));
+        UUID id = commit(OutgoingEmail.of(ResendFixture.message("Cc: " + BOB)));
         assertThat(outbox.sendDue()).isEqualTo(2);
         for (String address : List.of(ANN, CAT)) {
             outbox.resend(id, address);

@@ -3,18 +3,17 @@ package dev.bookpost.tests.resend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.operations.BulkCursor;
-import dev.bookpost.application.outbox.resend.LossFilter;
-import dev.bookpost.application.outbox.resend.LossSelection;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.resend.ResendRefusal;
-import dev.bookpost.domain.outbox.search.EmailQuery;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ConsoleClient;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,8 +25,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Resend all, under Undelivered, on every database. */
-abstract class ResendAllContract extends CopyContract {
-    static final LossSelection ALL = new LossSelection(EmailQuery.ANY, null, LossFilter.ANY, Instant.MAX);
+@OnDatabases(slowOn = Dbms.H2)
+class ResendAllContract extends ResendFixture {
 
     private String resendAll(String filter) {
         return confirm(console.page("/resend?" + filter));

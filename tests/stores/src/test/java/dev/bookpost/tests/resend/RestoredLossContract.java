@@ -12,7 +12,9 @@ import dev.bookpost.domain.outbox.contents.TrackingCode;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.bounces.DeliveryReports;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.providers.StandIn;
 import dev.bookpost.tests.providers.Webhook;
 import java.io.ByteArrayInputStream;
@@ -32,7 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a restore, Resend all repeats no email that may have arrived, on every database. */
-abstract class RestoredLossContract extends BulkRepairContract {
+@OnDatabases(slowOn = Dbms.H2)
+class RestoredLossContract extends ResendFixture {
 
     private boolean isPostgres() {
         return database.url.startsWith("jdbc:postgresql");

@@ -8,13 +8,15 @@ import dev.bookpost.domain.outbox.bounces.BounceDetails;
 import dev.bookpost.domain.outbox.bounces.NewBounce;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a discard spares after a restore, and the log from which an operator repeats her removals, on every database. */
-public abstract class RemovalsContract extends RestoreFixture {
+@OnDatabases
+class RemovalsContract extends RestoreFixture {
 
     @Test
     void discard_all_leaves_those_that_bounced_after_the_backup_unless_the_box_is_ticked() {

@@ -36,6 +36,7 @@ import dev.bookpost.outbox.OutboxEvent;
 import dev.bookpost.outbox.OutboxStoreException;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.OutboxContract;
 import dev.bookpost.tests.resend.LossConsole;
 import java.sql.Connection;
@@ -56,7 +57,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a restore, an email that may already have been sent waits for a person, on every database. */
-public abstract class RestoreContract extends RestoreFixture {
+@OnDatabases
+class RestoreContract extends RestoreFixture {
 
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration WEEK = Duration.ofDays(7);

@@ -10,7 +10,9 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxStoreException;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.store.StoreFixture;
 import java.sql.Connection;
@@ -22,18 +24,23 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
 
 /** Creating the tables beside the application's own, where DDL cannot be rolled back. */
-public abstract class MigrationContract {
+@Tag("slow")
+@OnDatabases({Dbms.H2, Dbms.MARIADB, Dbms.MYSQL})
+class MigrationContract {
 
     private HikariDataSource pool;
 
-    protected abstract String createDatabase();
+    @Parameter
+    Dbms dbms;
 
     @BeforeEach
     void open() {
-        pool = Jdbc.pool(createDatabase(), 4);
+        pool = Jdbc.pool(dbms.createDatabase(), 4);
     }
 
     @AfterEach

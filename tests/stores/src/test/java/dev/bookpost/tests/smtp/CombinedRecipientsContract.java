@@ -12,6 +12,8 @@ import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.blame.OutageContract;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.store.StoreFixture;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -30,7 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The copies of a message share an SMTP transaction if that is asked for, and still have their own results. */
-public abstract class CombinedRecipientsContract extends StoreFixture {
+@OnDatabases(slowOn = Dbms.H2)
+class CombinedRecipientsContract extends StoreFixture {
 
     private static final Duration MOMENT = Duration.ofMillis(30);
     private static final String BCC = "bcc2@mail.example";

@@ -10,7 +10,9 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.OutboxContract;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,15 +26,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The outbox and an application whose transactions stay open never wait for each other. */
-abstract class BusyApplicationContract extends StoreFixture {
+@OnDatabases({Dbms.POSTGRESQL, Dbms.MARIADB, Dbms.MYSQL})
+class BusyApplicationContract extends StoreFixture {
 
     private static final String LARGE = "<p>" + "x".repeat(40_000);
     private static final String BCC = "archive@shop.example";
@@ -43,7 +46,7 @@ abstract class BusyApplicationContract extends StoreFixture {
     /** The kind and recipient of each email that must be sent. */
     private final List<String> expected = new CopyOnWriteArrayList<>();
 
-    @BeforeAll
+    @BeforeParameterizedClassInvocation
     void refuseSomeRows() {
         boolean isPostgres = database.url.startsWith("jdbc:postgresql");
         refuse(isPostgres ? "bookpost.email_outbox" : "bookpost_email", UNCLAIMABLE, "SENDING");

@@ -14,7 +14,9 @@ import dev.bookpost.domain.outbox.contents.NewMessage;
 import dev.bookpost.domain.outbox.contents.SiblingEmails;
 import dev.bookpost.domain.outbox.store.ClaimLimits;
 import dev.bookpost.domain.outbox.store.OutboxTransactions;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.OutboxContract;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,21 +29,28 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
 
 /** The test kit's contract for claims and leases, on a store of the library. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class ClaimContract extends OutboxContract {
+@OnDatabases
+class ClaimContract extends OutboxContract {
 
     private StoreUnderTest database;
 
-    abstract String createDatabase();
+    @Parameter
+    Dbms dbms;
 
-    @BeforeAll
+    String createDatabase() {
+        return dbms.createLibraryDatabase();
+    }
+
+    @BeforeParameterizedClassInvocation
     void create() {
         database = new StoreUnderTest(createDatabase());
     }
@@ -51,7 +60,7 @@ abstract class ClaimContract extends OutboxContract {
         database.empty();
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     void drop() {
         database.close();
     }

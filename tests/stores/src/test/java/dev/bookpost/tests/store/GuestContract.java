@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.search.EmailQuery;
@@ -15,8 +16,10 @@ import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.persistence.outbox.mysql.MysqlOutboxStore;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.jdbc.MysqlServer;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.OutboxContract;
 import jakarta.mail.Message;
 import jakarta.mail.Session;
@@ -43,16 +46,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The outbox stays out of the way of an application on MySQL or MariaDB with the server's default settings. */
-abstract class GuestContract extends StoreFixture {
+@OnDatabases({Dbms.MARIADB, Dbms.MYSQL})
+class GuestContract extends StoreFixture {
 
     private static final int DEADLOCK = 1213;
-
-    abstract MysqlServer server();
-
-    @Override
-    protected String createDatabase() {
-        return server().createDatabase();
-    }
 
     /** Its statements fail instead of waiting for a lock. */
     private HikariDataSource impatientPool() {
@@ -100,8 +97,8 @@ abstract class GuestContract extends StoreFixture {
     @Test
     void with_migrations_skipped_a_user_needs_only_to_read_and_write_rows() throws SQLException {
         String name = Jdbc.query(database.pool, "select database()").getFirst();
-        server().query("create user " + name + " identified by 'secret'");
-        server().query("grant select, insert, update, delete on " + name + ".* to " + name);
+        dbms.server().query("create user " + name + " identified by 'secret'");
+        dbms.server().query("grant select, insert, update, delete on " + name + ".* to " + name);
         String url = database.url.replaceAll("(user|password)=[^&]*&?", "") + "&user=" + name + "&password=secret";
         try (HikariDataSource pool = Jdbc.pool(url.replace("?&", "?"), 1)) {
             MailOutboxBuilder builder =
@@ -115,7 +112,7 @@ abstract class GuestContract extends StoreFixture {
 
             assertThat(outbox.sendDue()).isEqualTo(4);
         } finally {
-            server().query("drop user " + name);
+            dbms.server().query("drop user " + name);
         }
     }
 
@@ -179,7 +176,8 @@ abstract class GuestContract extends StoreFixture {
             outbox.enqueue(first, welcome(ANN).dedupKey("once"));
             List<Future<Object>> others =
                     List.of(threads.submit(this::idOrErrorCode), threads.submit(this::idOrErrorCode));
-            Eventually.until(() -> server().query("select id from information_schema.processlist"
+            Eventually.until(() -> dbms.server()
+                            .query("select id from information_schema.processlist"
                                     + " where info like 'insert into %bookpost_dedup%'")
                             .size()
                     == 2);
@@ -275,12 +273,12 @@ abstract class GuestContract extends StoreFixture {
     }
 
     private Connection withMaxAllowedPacket(int bytes) throws SQLException {
-        String usual = server().query("select @@global.max_allowed_packet").getFirst();
-        server().query("set global max_allowed_packet = " + bytes);
+        String usual = dbms.server().query("select @@global.max_allowed_packet").getFirst();
+        dbms.server().query("set global max_allowed_packet = " + bytes);
         try {
             return DriverManager.getConnection(database.url);
         } finally {
-            server().query("set global max_allowed_packet = " + usual);
+            dbms.server().query("set global max_allowed_packet = " + usual);
         }
     }
 
@@ -312,7 +310,7 @@ abstract class GuestContract extends StoreFixture {
     }
 
     private void assertClaimIsNoSlowerAmong(int ofEachState) {
-        try (HikariDataSource one = Jdbc.pool(server().createDatabase(), 1);
+        try (HikariDataSource one = Jdbc.pool(dbms.server().createDatabase(), 1);
                 MailOutbox own = MailOutbox.builder(one)
                         .gateway(gateway)
                         .from("hello@shop.example")
@@ -381,5 +379,47 @@ abstract class GuestContract extends StoreFixture {
         return DSL.using(one, SQLDialect.DEFAULT).fetch("show session status like 'Handler_read%'").stream()
                 .mapToLong(row -> row.get(1, Long.class))
                 .sum();
+    }
+
+    /** MySQL's driver refuses to read such a row. MariaDB's reads it. */
+    @Test
+    void an_email_that_exceeds_a_lowered_packet_limit_stops_nobody() {
+        UUID large = commit(welcome(ANN).text("x".repeat(200_000)));
+        List<UUID> others = List.of(commit(welcome(ANN)), commit(welcome(ANN)));
+        String limit = dbms.server().query("select @@global.max_allowed_packet").getFirst();
+        String url = database.url.replace("jdbc:mariadb:", "jdbc:mysql:").replace("=disable&", "=DISABLED&");
+        dbms.server().query("set global max_allowed_packet = 65536");
+        try (HikariDataSource pool = Jdbc.pool(url, 2);
+                MailOutbox lowered = MailOutbox.builder(pool).gateway(gateway).build()) {
+            assertThat(lowered.sendDue()).isEqualTo(2);
+        } finally {
+            dbms.server().query("set global max_allowed_packet = " + limit);
+        }
+
+        assertThat(gateway.given()).extracting(Mail::id).isEqualTo(others);
+        assertThat(status(large).state()).isEqualTo(MailState.PENDING);
+    }
+
+    /** Flyway tries for ten seconds to create its table. */
+    @Test
+    @Tag("full")
+    @Tag("databases")
+    void a_user_who_may_not_create_tables_is_told_what_to_do() {
+        String url = dbms.server().createDatabase();
+        String name = url.substring(url.lastIndexOf('/') + 1, url.indexOf('?'));
+        String accounts = name + "@'%', " + name + "@'localhost'";
+        dbms.server().query("create user " + accounts);
+        dbms.server().query("grant select, insert, update, delete on " + name + ".* to " + accounts);
+        try (HikariDataSource pool = Jdbc.pool(MysqlServer.urlForUser(url, name), 4)) {
+            assertThatThrownBy(() -> MailOutbox.builder(pool).build())
+                    .hasMessageContainingAll("Grant it CREATE, ALTER and INDEX", "bookpost.outbox.migrate=false");
+
+            dbms.server().query("grant create, alter, index on " + name + ".* to " + accounts);
+            pool.getHikariPoolMXBean().softEvictConnections(); // a session keeps the privileges that it started with
+            MailOutbox.builder(pool).build().close();
+            assertThat(MailOutbox.builder(pool).isMigrated()).isTrue();
+        } finally {
+            dbms.server().query("drop user " + accounts);
+        }
     }
 }

@@ -4,17 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.db.schema.MigrationFolder;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
-import dev.bookpost.tests.blame.OutageContract;
-import dev.bookpost.tests.events.EventContract;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.H2Database;
 import dev.bookpost.tests.jdbc.Jdbc;
-import dev.bookpost.tests.origins.OriginContract;
-import dev.bookpost.tests.schema.MigrationContract;
-import dev.bookpost.tests.schema.MigrationHistoryContract;
-import dev.bookpost.tests.smtp.CombinedRecipientsContract;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import java.io.IOException;
 import java.nio.file.Path;
 import javax.sql.DataSource;
@@ -24,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+/** What holds only on H2, and the library in its compatibility modes. */
 class H2Test {
 
     @Test
@@ -31,127 +27,6 @@ class H2Test {
     @Tag("databases")
     void the_packaged_library_migrates_and_sends_without_a_warning(@TempDir Path folder) throws IOException {
         Workers.assertRunsQuietly(H2Database.inMemory(), folder);
-    }
-
-    @Nested
-    class MigrationHistory extends MigrationHistoryContract {
-        @Override
-        protected String createDatabase() {
-            return H2Database.inMemory();
-        }
-
-        @Override
-        protected MigrationFolder folder() {
-            return MigrationFolder.H2;
-        }
-    }
-
-    @Nested
-    class Rest extends RestContract {
-        @Override
-        protected String createDatabase() {
-            return H2Database.inMemory();
-        }
-    }
-
-    @Nested
-    class Events extends EventContract {
-        @Override
-        protected String createDatabase() {
-            return H2Database.inMemory();
-        }
-    }
-
-    @Nested
-    class Origins extends OriginContract {
-        @Override
-        protected String createDatabase() {
-            return H2Database.inMemory();
-        }
-    }
-
-    @Nested
-    class Claims extends ClaimContract {
-        @Override
-        String createDatabase() {
-            return H2Database.inMemory();
-        }
-    }
-
-    @Nested
-    class RefusedRows extends RefusedRowsContract {
-        @Override
-        protected String createDatabase() {
-            return H2Database.inMemory();
-        }
-    }
-
-    @Nested
-    @Tag("slow")
-    class CombinedRecipients extends CombinedRecipientsContract {
-        @Override
-        protected String createDatabase() {
-            return H2Database.inMemory();
-        }
-    }
-
-    @Nested
-    @Tag("slow")
-    class Outages extends OutageContract {
-        @Override
-        protected String createDatabase() {
-            return H2Database.inMemory();
-        }
-
-        @Test
-        void an_unknown_refusal_moves_every_email_to_the_fallback() {
-            smtp.answer("DOT", "554 Glorp");
-
-            assertFailsOver(urlOf(smtp));
-        }
-    }
-
-    @Nested
-    class MessageIds extends MessageIdContract {
-        @Override
-        protected String createDatabase() {
-            return H2Database.inMemory();
-        }
-    }
-
-    @Nested
-    class Library extends LibraryContract {
-        @Override
-        protected String createDatabase() {
-            return H2Database.inMemory();
-        }
-    }
-
-    @Nested
-    class Parking extends ParkingContract {
-        @Override
-        protected String createDatabase() {
-            return H2Database.inMemory();
-        }
-    }
-
-    @Nested
-    @Tag("slow")
-    class Migrations extends MigrationContract {
-        @Override
-        protected String createDatabase() {
-            return H2Database.inMemory();
-        }
-
-        @Test
-        void a_history_in_lower_case_from_an_earlier_release_is_continued() {
-            try (HikariDataSource pool = Jdbc.pool(createDatabase(), 3)) {
-                MailOutbox.builder(pool).build().close();
-                Jdbc.query(pool, "alter table bookpost_flyway rename to \"bookpost_flyway\"");
-
-                assertThat(MailOutbox.builder(pool).isMigrated()).isTrue();
-            }
-        }
     }
 
     @Test
@@ -185,8 +60,19 @@ class H2Test {
                 .hasMessageStartingWith("First apply the script that migrates the outbox to version 9");
     }
 
+    @Test
+    void a_history_in_lower_case_from_an_earlier_release_is_continued() {
+        try (HikariDataSource pool = Jdbc.pool(H2Database.inMemory(), 3)) {
+            MailOutbox.builder(pool).build().close();
+            Jdbc.query(pool, "alter table bookpost_flyway rename to \"bookpost_flyway\"");
+
+            assertThat(MailOutbox.builder(pool).isMigrated()).isTrue();
+        }
+    }
+
     @Nested
     @Tag("slow")
+    @OnDatabases(Dbms.H2)
     class InPostgresMode extends LibraryContract {
         @Override
         protected String createDatabase() {
@@ -197,6 +83,7 @@ class H2Test {
     @Nested
     @Tag("full")
     @Tag("databases")
+    @OnDatabases(Dbms.H2)
     class InMysqlMode extends LibraryContract {
         @Override
         protected String createDatabase() {
@@ -207,6 +94,7 @@ class H2Test {
     @Nested
     @Tag("full")
     @Tag("databases")
+    @OnDatabases(Dbms.H2)
     class WithoutCaseFolding extends LibraryContract {
         @Override
         protected String createDatabase() {

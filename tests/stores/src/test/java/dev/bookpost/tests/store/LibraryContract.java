@@ -31,6 +31,7 @@ import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.bounces.Reports;
 import dev.bookpost.tests.bounces.SuppressionContract;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.RequeueContract;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.outbox.OutboxContract;
@@ -63,7 +64,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** What the library does in the same way on every database. */
-abstract class LibraryContract extends SuppressionContract implements RequeueContract {
+@OnDatabases
+class LibraryContract extends SuppressionContract implements RequeueContract {
 
     private static final Duration MONTH = Duration.ofDays(30);
     private static final String TEXT = "예약이 확정됐어요 🎉 'a' \"b\" \\ é";

@@ -6,6 +6,8 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.origins.Origin;
 import dev.bookpost.domain.outbox.store.OutboxStore;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.OutboxContract;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A long group, or another origin's backlog, does not slow down other emails. */
-abstract class LongGroupContract extends ParkingContract {
+@OnDatabases({Dbms.POSTGRESQL, Dbms.MARIADB, Dbms.MYSQL})
+class LongGroupContract extends StoreFixture {
 
     private static final Instant NEXT_CENTURY = Instant.parse("2100-01-01T00:00:00Z");
 
@@ -66,7 +69,7 @@ abstract class LongGroupContract extends ParkingContract {
         }
         database.addGroup(GROUP, size);
         OutboxStore store = database.reopen();
-        park(store);
+        ParkingContract.park(store);
         return readsForOtherEmails(store);
     }
 

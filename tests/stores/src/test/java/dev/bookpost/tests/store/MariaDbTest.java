@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
-import dev.bookpost.tests.jdbc.MysqlServer;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ErasureContract;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -18,21 +19,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-class MariaDbTest extends MysqlContracts {
-
-    @Override
-    MysqlServer server() {
-        return MysqlServer.shared(MysqlServer.Product.MARIADB);
-    }
+class MariaDbTest {
 
     @Nested
+    @OnDatabases(Dbms.MARIADB)
     class WithSnapshotIsolation extends StoreFixture {
         private static final int RECORD_HAS_CHANGED = 1020;
-
-        @Override
-        protected String createDatabase() {
-            return server().createDatabase();
-        }
 
         @Test
         void the_caller_gets_the_error_that_rolled_back_its_transaction() throws SQLException {
@@ -55,10 +47,12 @@ class MariaDbTest extends MysqlContracts {
     }
 
     @Nested
+    @OnDatabases(Dbms.MARIADB)
     class WithEmptyStringsAsNull extends ErasureContract {
         @Override
         protected String createDatabase() {
-            return server().createDatabase() + "&sessionVariables=sql_mode='STRICT_ALL_TABLES,EMPTY_STRING_IS_NULL'";
+            return dbms.server().createDatabase()
+                    + "&sessionVariables=sql_mode='STRICT_ALL_TABLES,EMPTY_STRING_IS_NULL'";
         }
 
         @Test

@@ -5,16 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.outbox.MailOutboxBuilder;
-import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.TestOutboxes;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.bounces.Reports;
-import dev.bookpost.tests.smtp.MockProvider;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,50 +20,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After an enqueue, the application's message has the Message-ID that its first recipient receives. */
-abstract class MessageIdContract extends StoreFixture {
+@OnDatabases
+class MessageIdContract extends MessageIdFixture {
+
     private static final String BOB = "bob@mail.example";
-    private MockProvider server;
-
-    @BeforeEach
-    void startServer() {
-        server = new MockProvider();
-        outbox = overSmtp().build();
-    }
-
-    @AfterEach
-    void stopServer() throws IOException {
-        server.close();
-    }
-
-    private MailOutboxBuilder overSmtp() {
-        return TestOutboxes.builderFor(database.store)
-                .smtp(MailServer.unencrypted("127.0.0.1", server.port()).ehloName("shop.example"));
-    }
-
-    static MimeMessage message(String... recipients) throws MessagingException {
-        MimeMessage message = new MimeMessage((Session) null);
-        message.setFrom("Sales@Shop.example");
-        message.setRecipients(Message.RecipientType.TO, String.join(",", recipients));
-        message.setText("Hello");
-        return message;
-    }
-
-    String idSentTo(String recipient) {
-        return server.accepted.stream()
-                .filter(sent -> sent.recipient().equals(recipient))
-                .flatMap(sent -> sent.source().lines())
-                .filter(line -> line.startsWith("Message-ID: "))
-                .map(line -> line.substring(line.indexOf('<')))
-                .findFirst()
-                .orElseThrow();
-    }
 
     private boolean bounce(String recipient, MimeMessage quoted) throws IOException, MessagingException {
         String report = Reports.bounce(recipient, "failed", "5.1.1", "Message-ID: " + quoted.getMessageID());

@@ -2,30 +2,27 @@ package dev.bookpost.tests.store;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
-import dev.bookpost.tests.jdbc.MysqlServer;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 @Tag("full")
 @Tag("mysql")
-class MySqlTest extends MysqlContracts {
-
-    @Override
-    MysqlServer server() {
-        return MysqlServer.shared(MysqlServer.Product.MYSQL);
-    }
+class MySqlTest {
 
     /** This release must keep sending beside a later one that has no generated columns. */
     @Nested
+    @OnDatabases(Dbms.MYSQL)
     class ClaimsWithPlainColumns extends ClaimContract {
         @Override
         String createDatabase() {
-            String url = server().createDatabase();
+            String url = dbms.server().createDatabase();
             try (HikariDataSource pool = Jdbc.pool(url, 4)) {
                 MailOutbox.builder(pool).build().close();
             }
-            server().query("""
+            dbms.server().query("""
                     alter table %s.bookpost_email
                         modify lane varchar(10) default (case
                             when state in ('PENDING', 'PUBLISHED') then case when bulk then 'BULK' else 'URGENT' end

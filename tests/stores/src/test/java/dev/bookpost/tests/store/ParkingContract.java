@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,7 +19,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Emails that were parked behind their group are still sent, in order and without delay. */
-abstract class ParkingContract extends StoreFixture {
+@OnDatabases
+class ParkingContract extends StoreFixture {
 
     private List<UUID> commitGroup(int size) {
         return IntStream.range(0, size)

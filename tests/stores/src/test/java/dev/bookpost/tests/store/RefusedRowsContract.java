@@ -16,6 +16,7 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.OutboxContract;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,7 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** A write that the database refuses for one email affects no other, whatever the error's code is. */
-abstract class RefusedRowsContract extends StoreFixture {
+@OnDatabases
+class RefusedRowsContract extends StoreFixture {
 
     /** The dispatcher gives up on a refused row after 30 seconds. Nothing here may wait for that. */
     private static final Duration BEFORE_GIVING_UP = Duration.ofSeconds(25);

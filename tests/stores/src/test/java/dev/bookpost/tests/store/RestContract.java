@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.health.DispatcherReport;
 import dev.bookpost.domain.outbox.store.OutboxRepository;
 import dev.bookpost.outbox.OutboxMetrics;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -22,7 +23,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** What a store needs so that an outbox with a long poll interval can leave it alone. */
-abstract class RestContract extends StoreFixture {
+@OnDatabases
+class RestContract extends StoreFixture {
 
     private static final Duration HOUR = Duration.ofHours(1);
 

@@ -13,8 +13,10 @@ import dev.bookpost.domain.outbox.store.OutboxStore;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
 import dev.bookpost.tests.jdbc.MysqlServer;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -33,14 +35,8 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** The outbox works with what an application or an administrator has set on a MySQL or MariaDB session, or refuses to start. */
-abstract class SessionContract extends StoreFixture {
-
-    abstract MysqlServer server();
-
-    @Override
-    protected String createDatabase() {
-        return server().createDatabase();
-    }
+@OnDatabases({Dbms.MARIADB, Dbms.MYSQL})
+class SessionContract extends StoreFixture {
 
     private HikariDataSource poolOfOne(String settings) {
         HikariDataSource pool = Jdbc.pool(database.url, 1);
@@ -108,7 +104,7 @@ abstract class SessionContract extends StoreFixture {
     void a_database_can_have_any_name() throws SQLException {
         String name = "Shop ?-" + UUID.randomUUID();
         String quoted = "`" + name + "`";
-        server().query("create database " + quoted);
+        dbms.server().query("create database " + quoted);
         try (HikariDataSource pool = Jdbc.pool(database.url, 2)) {
             pool.setConnectionInitSql("use " + quoted);
             try (JdbcMailOutbox own = builder(pool).build()) {
@@ -117,7 +113,7 @@ abstract class SessionContract extends StoreFixture {
                 assertThat(own.sendDue()).isEqualTo(2);
             }
         } finally {
-            server().query("drop database " + quoted);
+            dbms.server().query("drop database " + quoted);
         }
     }
 
@@ -155,7 +151,7 @@ abstract class SessionContract extends StoreFixture {
 
     @Test
     void statement_logging_is_refused_at_the_start() {
-        assumeTrue(server().query("select @@log_bin").equals(List.of("1")), "The server has no binary log");
+        assumeTrue(dbms.server().query("select @@log_bin").equals(List.of("1")), "The server has no binary log");
         try (HikariDataSource one = poolOfOne("binlog_format = 'STATEMENT'");
                 JdbcMailOutbox own = builder(one).build()) {
             assertThatThrownBy(own::start).hasMessageContaining("binlog_format");
@@ -173,14 +169,14 @@ abstract class SessionContract extends StoreFixture {
     void a_missing_privilege_is_refused_at_the_start(String granted, String missing) {
         String name = Jdbc.query(database.pool, "select database()").getFirst();
         String accounts = name + "@'%', " + name + "@'localhost'";
-        server().query("create user " + accounts);
-        server().query("grant " + granted + " on " + name + ".* to " + accounts);
+        dbms.server().query("create user " + accounts);
+        dbms.server().query("grant " + granted + " on " + name + ".* to " + accounts);
         try (HikariDataSource pool = Jdbc.pool(MysqlServer.urlForUser(database.url, name), 1);
                 JdbcMailOutbox own = builder(pool).skipMigrations().build()) {
             assertThatThrownBy(own::start).hasMessageContaining(missing + " command denied");
             assertThat(own.isRunning()).isFalse();
         } finally {
-            server().query("drop user " + accounts);
+            dbms.server().query("drop user " + accounts);
         }
     }
 

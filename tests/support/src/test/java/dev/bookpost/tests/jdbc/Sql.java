@@ -23,6 +23,10 @@ public record Sql(String url) {
         return new Sql(TestDatabase.createOutbox("scratch" + DATABASES.incrementAndGet()));
     }
 
+    public static Sql libraryDatabase() {
+        return new Sql(TestDatabase.createLibrary("scratch" + DATABASES.incrementAndGet()));
+    }
+
     public static Sql sampleDatabase() {
         return new Sql(TestDatabase.create("scratch" + DATABASES.incrementAndGet()));
     }

@@ -15,7 +15,8 @@ import dev.bookpost.outbox.JdkConsoleHandler;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Chromium;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.jdbc.Dbms;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.store.StoreFixture;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -36,17 +37,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the console's script adds to a large incident, and that the pages work without it. */
 @Tag("slow")
+@OnDatabases(Dbms.POSTGRESQL)
 class IncidentBrowserTest extends StoreFixture {
 
     private static final int EMAILS = 60;
 
     private HttpServer server;
     private String home;
-
-    @Override
-    protected String createDatabase() {
-        return TestDatabase.createEmpty("incident_browser");
-    }
 
     @BeforeEach
     void loseEmails() throws IOException {

@@ -1,6 +1,7 @@
 package dev.bookpost.tests.upgrade;
 
 import dev.bookpost.tests.compatibility.PackagedContracts;
+import dev.bookpost.tests.jdbc.Dbms;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -17,27 +18,27 @@ class PackagedUpgradeTest {
     @Tag("full")
     @Tag("databases")
     void on_h2() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "upgrade.ReleasedLibraryOnH2Test");
+        PackagedContracts.assertPass(folder, Dbms.H2);
     }
 
     @Test
     @Tag("full")
     @Tag("databases")
     void on_postgresql() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "upgrade.ReleasedLibraryOnPostgresTest");
+        PackagedContracts.assertPass(folder, Dbms.POSTGRESQL);
     }
 
     @Test
     @Tag("full")
     @Tag("databases")
     void on_mariadb() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "upgrade.ReleasedLibraryOnMariaDbTest");
+        PackagedContracts.assertPass(folder, Dbms.MARIADB);
     }
 
     @Test
     @Tag("full")
     @Tag("mysql")
     void on_mysql() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, "upgrade.ReleasedLibraryOnMySqlTest");
+        PackagedContracts.assertPass(folder, Dbms.MYSQL);
     }
 }

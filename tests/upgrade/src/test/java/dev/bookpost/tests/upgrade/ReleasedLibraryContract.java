@@ -14,6 +14,7 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.smtp.MockProvider;
 import java.io.IOException;
@@ -25,12 +26,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tables that a released library wrote open on each database, and their emails are sent. */
-public abstract class ReleasedLibraryContract extends ReleasedLossesContract {
+@Tag("slow")
+@OnDatabases
+class ReleasedLibraryContract extends ReleasedLossesContract {
 
     @ParameterizedTest
     @ValueSource(ints = {4, 5, 6, 7, 8, 9, 10})

@@ -16,21 +16,36 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.smtp.MockProvider;
+import jakarta.mail.Session;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
 import org.simplejavamail.api.email.AttachmentResource;
 import org.simplejavamail.api.email.Email;
 import org.simplejavamail.converter.EmailConverter;
 
 /** Opens the tables that a released library wrote, and compares what is sent with what their JSON file expects. */
 abstract class ReleasedLibraryFixture {
+
+    /** A new session searches the class path. */
+    private static final Session PARSING = Session.getInstance(new Properties());
+
+    @Parameter
+    Dbms dbms;
+
+    @TempDir
+    Path folder;
 
     @AutoClose
     final MockProvider provider = new MockProvider();
@@ -39,10 +54,14 @@ abstract class ReleasedLibraryFixture {
     final HikariDataSource pool = new HikariDataSource();
 
     /** Returns the URL of a database with the released tables. */
-    protected abstract String load(int format) throws IOException, SQLException;
+    String load(int format) throws IOException, SQLException {
+        return new ReleasedLibrary(dbms, format).load(folder);
+    }
 
     /** Returns what is expected of each email in it. */
-    protected abstract JsonNode emails(int format) throws IOException;
+    JsonNode emails(int format) throws IOException {
+        return new ReleasedLibrary(dbms, format).emails();
+    }
 
     protected static JsonNode fixture(String name) throws IOException {
         return new JsonMapper().readTree(Scripts.read("formats/" + name + ".json"));
@@ -167,6 +186,6 @@ abstract class ReleasedLibraryFixture {
 
     static Email parse(MockProvider.Accepted accepted) {
         return EmailConverter.emlToEmail(
-                new ByteArrayInputStream(accepted.source().getBytes(UTF_8)));
+                new ByteArrayInputStream(accepted.source().getBytes(UTF_8)), null, PARSING);
     }
 }

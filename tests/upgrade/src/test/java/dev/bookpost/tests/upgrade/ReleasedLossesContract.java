@@ -18,7 +18,9 @@ abstract class ReleasedLossesContract extends ReleasedCopiesContract {
     private static final int FORMAT = 10;
 
     /** Returns what is expected of each email in the second outbox, whose tables {@code migrationSql()} made. */
-    protected abstract JsonNode scriptedEmails() throws IOException;
+    private JsonNode scriptedEmails() throws IOException {
+        return new ReleasedLibrary(dbms, 10).scriptedEmails();
+    }
 
     @Test
     void the_console_shows_the_losses_of_version_0_10_as_they_were() throws IOException, SQLException {

@@ -9,7 +9,9 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.spring.MailOutboxCustomizer;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.spring.SpringHost;
 import dev.bookpost.tests.store.StoreFixture;
@@ -20,11 +22,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -44,7 +47,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** The starter, with the same set-up as on PostgreSQL, in an application that has Flyway migrations of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-public abstract class StarterContract {
+@OnDatabases({Dbms.H2, Dbms.MARIADB, Dbms.MYSQL})
+public class StarterContract {
 
     @ImportAutoConfiguration(MailOutboxAutoConfiguration.class)
     static class Application {}
@@ -67,14 +71,15 @@ public abstract class StarterContract {
     private ConfigurableApplicationContext context;
     private JdbcMailOutbox outbox;
 
-    protected abstract String createDatabase();
+    @Parameter
+    Dbms dbms;
 
-    @BeforeAll
+    @BeforeParameterizedClassInvocation
     void start() {
-        String url = createDatabase();
+        String url = dbms.createDatabase();
         pools.put(Route.PRIMARY, Jdbc.pool(url, 4));
         pools.put(Route.OTHER_URL, Jdbc.pool(otherUrl(url), 1));
-        pools.put(Route.TENANT, Jdbc.pool(createDatabase(), 2));
+        pools.put(Route.TENANT, Jdbc.pool(dbms.createDatabase(), 2));
         routed.setTargetDataSources(Map.copyOf(pools));
         routed.afterPropertiesSet();
         context = run(routed, gateway);
@@ -119,7 +124,7 @@ public abstract class StarterContract {
         Jdbc.query(routed, "delete from shop_order");
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     void stop() {
         context.close();
         pools.values().forEach(HikariDataSource::close);

@@ -8,7 +8,9 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.spring.MailOutboxCustomizer;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.store.StoreFixture;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -34,15 +37,17 @@ import org.springframework.mail.javamail.JavaMailSender;
 
 /** The starter in a database that the application's own tools create, clean and drop. */
 @Tag("slow")
-public abstract class StarterSchemaContract {
+@OnDatabases
+class StarterSchemaContract {
 
     private HikariDataSource pool;
 
-    protected abstract String createDatabase();
+    @Parameter
+    Dbms dbms;
 
     @BeforeEach
     void open() {
-        pool = Jdbc.pool(createDatabase(), 4);
+        pool = Jdbc.pool(dbms.createDatabase(), 4);
     }
 
     @AfterEach
@@ -175,7 +180,7 @@ public abstract class StarterSchemaContract {
 
     @Test
     void the_tables_are_not_created_in_another_database_that_flyway_migrates() {
-        try (HikariDataSource other = Jdbc.pool(createDatabase(), 3)) {
+        try (HikariDataSource other = Jdbc.pool(dbms.createDatabase(), 3)) {
             withFlyway(application(pool), flyway().dataSource(other).load()).run(StarterSchemaContract::assertSends);
 
             assertThat(MailOutbox.builder(other).isMigrated()).isFalse();

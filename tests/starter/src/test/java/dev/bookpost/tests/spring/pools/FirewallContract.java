@@ -16,7 +16,9 @@ import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.spring.MailOutboxCustomizer;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.install.Shell;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.resend.LossConsole;
@@ -44,6 +46,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.aop.support.AopUtils;
@@ -60,7 +63,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Behind something that reads SQL, the outbox either sends or refuses to start. */
 @Tag("slow")
-public abstract class FirewallContract {
+@OnDatabases({Dbms.POSTGRESQL, Dbms.MARIADB, Dbms.MYSQL})
+class FirewallContract {
 
     private static final String WALL_CONFIG = "spring.datasource.druid.filter.wall.config";
     private static final Pattern SETTING = Pattern.compile("([a-z-]+)=(true|false)");
@@ -68,11 +72,12 @@ public abstract class FirewallContract {
     private final FakeGateway gateway = new FakeGateway();
     private String url;
 
-    protected abstract String createDatabase();
+    @Parameter
+    Dbms dbms;
 
     @BeforeEach
     void create() {
-        url = createDatabase();
+        url = dbms.createDatabase();
     }
 
     private boolean isPostgres() {

@@ -6,7 +6,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.spring.SpringHost;
 import dev.bookpost.tests.spring.databases.StarterContract;
@@ -22,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -34,7 +37,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** The starter on each connection pool in docs/using/special-setups.md. */
 @Tag("slow")
-public abstract class PoolsContract {
+@OnDatabases
+class PoolsContract {
 
     private static final int SIZE = TestPool.SIZE;
     private static final int THREADS = 12;
@@ -58,7 +62,8 @@ public abstract class PoolsContract {
     private final FakeGateway gateway = new FakeGateway();
     private final Set<Thread> earlierThreads = Thread.getAllStackTraces().keySet();
 
-    protected abstract String createDatabase();
+    @Parameter
+    Dbms dbms;
 
     static TestPool open(Kind kind, String url) {
         return switch (kind) {
@@ -75,7 +80,7 @@ public abstract class PoolsContract {
     @ParameterizedTest
     @EnumSource
     void emails_are_sent_from_any_transaction_and_from_a_full_pool_whose_settings_stay(Kind kind) throws SQLException {
-        try (TestPool pool = open(kind, createDatabase())) {
+        try (TestPool pool = open(kind, dbms.createLibraryDatabase())) {
             Set<String> connectionsBefore = settingsOfConnections(pool.source());
             List<?> before = pool.settings().get();
 
@@ -100,7 +105,7 @@ public abstract class PoolsContract {
     @ParameterizedTest
     @EnumSource(names = {"DRUID", "DBCP", "TOMCAT", "TOMCAT_JNDI"})
     void emails_are_sent_after_an_idle_pool_has_reclaimed_connections(Kind kind) throws SQLException {
-        try (TestPool pool = open(kind, createDatabase())) {
+        try (TestPool pool = open(kind, dbms.createLibraryDatabase())) {
             pool.reclaimAfterSeconds().accept(300);
             try (ConfigurableApplicationContext context = StarterContract.run(pool.source(), gateway)) {
                 stopOutbox(context);
@@ -125,7 +130,7 @@ public abstract class PoolsContract {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = ".*LAZY_PROXY")
     void emails_are_sent_after_every_connection_was_killed(Kind kind) throws SQLException {
-        String url = createDatabase();
+        String url = dbms.createLibraryDatabase();
         try (TestPool pool = open(kind, url);
                 ConfigurableApplicationContext context = StarterContract.run(pool.source(), gateway);
                 LogRecorder log = new LogRecorder("dev.bookpost.spring.internal.transaction")) {
@@ -152,7 +157,7 @@ public abstract class PoolsContract {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = ".*LAZY_PROXY")
     void emails_are_sent_after_the_pool_was_replaced(Kind kind) {
-        try (RotatingLogin login = new RotatingLogin(createDatabase());
+        try (RotatingLogin login = new RotatingLogin(dbms.createLibraryDatabase());
                 RefreshedPool refreshed = new RefreshedPool(() -> open(kind, login.url()));
                 ConfigurableApplicationContext context = StarterContract.run(refreshed.proxy(), gateway)) {
             stopOutbox(context);

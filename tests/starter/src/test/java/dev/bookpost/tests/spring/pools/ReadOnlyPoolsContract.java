@@ -11,7 +11,11 @@ import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutboxStoreException;
 import dev.bookpost.persistence.jdbc.ReadOnlyConnections;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.MysqlServer;
+import dev.bookpost.tests.jdbc.OnDatabases;
+import dev.bookpost.tests.jdbc.Sql;
 import dev.bookpost.tests.operations.ConsoleClient;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.spring.SpringHost;
@@ -27,6 +31,9 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -43,12 +50,47 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-public abstract class ReadOnlyPoolsContract {
+@OnDatabases({Dbms.POSTGRESQL, Dbms.MARIADB, Dbms.MYSQL})
+class ReadOnlyPoolsContract {
 
-    public abstract String createDatabase();
+    @Parameter
+    Dbms dbms;
+
+    /** On MariaDB and MySQL, the setting is global, so these tests have a server of their own. */
+    private MysqlServer server;
+
+    @BeforeParameterizedClassInvocation
+    void startServer() {
+        server = dbms == Dbms.POSTGRESQL ? null : new MysqlServer(dbms.product());
+    }
+
+    @AfterParameterizedClassInvocation
+    void stopServer() {
+        if (server != null) {
+            server.close();
+        }
+    }
+
+    private String createDatabase() {
+        return server == null ? dbms.createLibraryDatabase() : server.createDatabase();
+    }
 
     /** Applies to the sessions that begin afterwards. */
-    public abstract void setReadOnly(String url, boolean isReadOnly);
+    private void setReadOnly(String url, boolean isReadOnly) {
+        if (dbms == Dbms.POSTGRESQL) {
+            Sql database = new Sql(url);
+            database.executeAll(List.of(
+                    "set default_transaction_read_only = off",
+                    "alter database %s set default_transaction_read_only = %s"
+                            .formatted(database.value("select current_database()"), isReadOnly)));
+            return;
+        }
+        server.query("set global transaction read " + (isReadOnly ? "only" : "write"));
+        if (dbms == Dbms.MYSQL) {
+            // With MySQL's driver, HikariCP makes each new session writable again. This setting overrules a session.
+            server.query(isReadOnly ? "set global super_read_only = on" : "set global read_only = off");
+        }
+    }
 
     /** Opens a pool for a URL. */
     interface Pool {

@@ -6,7 +6,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.spring.databases.StarterContract;
 import dev.bookpost.tests.spring.transaction.PublicMethods;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.SimpleMailMessage;
@@ -37,7 +40,8 @@ import org.springframework.web.util.UriComponentsBuilder;
 
 /** The starter's own connections, beside a pool that gets its credentials as it would get a cloud's token. */
 @Tag("slow")
-public abstract class SpareConnectionsContract {
+@OnDatabases({Dbms.POSTGRESQL, Dbms.MARIADB, Dbms.MYSQL})
+class SpareConnectionsContract {
     private static final int POOL_SIZE = 10;
     private static final Credentials EXPIRED = Credentials.of("expired", "expired");
 
@@ -55,11 +59,12 @@ public abstract class SpareConnectionsContract {
     private String url;
     private ConfigurableApplicationContext context;
 
-    protected abstract String createDatabase();
+    @Parameter
+    Dbms dbms;
 
     @BeforeEach
     void start() {
-        url = createDatabase();
+        url = dbms.createLibraryDatabase();
         UriComponentsBuilder parts = UriComponentsBuilder.fromUriString(url.substring("jdbc:".length()));
         MultiValueMap<String, String> login = parts.build().getQueryParams();
         token = Credentials.of(login.getFirst("user"), login.getFirst("password"));

@@ -15,6 +15,7 @@ import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.spring.TransactionalOutbox;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.spring.transaction.FailingDatabase.Failure;
 import dev.bookpost.tests.spring.transaction.FailingDatabase.Injection;
@@ -39,10 +40,10 @@ import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.jooq.impl.DSL;
 import org.jooq.tools.jdbc.JDBCUtils;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,7 +69,8 @@ import org.springframework.util.function.ThrowingConsumer;
 
 /** Whatever the outbox does inside an application's transaction, the application's row exists exactly if its commit returned. */
 @Tag("slow")
-public abstract class CallerTransactionContract extends StoreFixture {
+@OnDatabases
+class CallerTransactionContract extends StoreFixture {
 
     private static final List<Class<?>> TYPES = PublicMethods.types();
 
@@ -77,7 +79,7 @@ public abstract class CallerTransactionContract extends StoreFixture {
     private int order;
     private UUID deadEmail;
 
-    @BeforeAll
+    @BeforeParameterizedClassInvocation
     void startApplications() throws SQLException {
         Jdbc.query(database.pool, "create table shop_order (id int primary key)");
         for (Kind kind : Kind.values()) {
@@ -86,7 +88,7 @@ public abstract class CallerTransactionContract extends StoreFixture {
         }
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     void stopApplications() {
         contexts.values().forEach(ConfigurableApplicationContext::close);
         hosts.values().forEach(TransactionHost::close);

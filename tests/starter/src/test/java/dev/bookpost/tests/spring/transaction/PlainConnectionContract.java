@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.spring.transaction.FailingDatabase.Failure;
 import dev.bookpost.tests.spring.transaction.FailingDatabase.Injection;
 import dev.bookpost.tests.store.StoreFixture;
@@ -13,17 +14,18 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 
 /** An application without Spring inserts an order, catches the outbox's exception, and commits. */
 @Tag("slow")
-public abstract class PlainConnectionContract extends StoreFixture {
+@OnDatabases
+class PlainConnectionContract extends StoreFixture {
 
     private int order;
 
-    @BeforeAll
+    @BeforeParameterizedClassInvocation
     void createOrders() {
         Jdbc.query(database.pool, "create table shop_order (id int primary key)");
     }

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.spring.TransactionalOutbox;
 import dev.bookpost.spring.internal.transaction.TransactionStates;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.spring.transaction.TransactionHost.Kind;
 import dev.bookpost.tests.store.StoreFixture;
@@ -17,10 +18,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,7 +38,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** A JDBC manager beside JPA's, on one data source. Spring runs its transactions on the connection that JPA has bound to the thread. */
 @Tag("slow")
-public abstract class TwoManagersContract extends StoreFixture {
+@OnDatabases
+class TwoManagersContract extends StoreFixture {
 
     enum Callback {
         LISTENER,
@@ -73,13 +75,13 @@ public abstract class TwoManagersContract extends StoreFixture {
     private TransactionHost host;
     private ConfigurableApplicationContext context;
 
-    @BeforeAll
+    @BeforeParameterizedClassInvocation
     void startApplication() throws SQLException {
         host = new TransactionHost(Kind.JPA, database.url);
         context = host.start(new FakeGateway(), List.of(Background.class), "bookpost.outbox.dispatch=false");
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     void stopApplication() {
         context.close();
         host.close();

@@ -7,16 +7,17 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.spring.internal.transaction.TransactionStates;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.jdbc.Jdbc;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.outbox.FakeGateway;
 import dev.bookpost.tests.spring.transaction.TransactionHost.Kind;
 import dev.bookpost.tests.store.StoreFixture;
 import java.sql.SQLException;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +35,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Sends from the callbacks of a transaction whose manager is not a bean. The pool has no auto-commit, so nothing hides a missing commit. */
 @Tag("slow")
-public abstract class UnknownManagerContract extends StoreFixture {
+@OnDatabases
+class UnknownManagerContract extends StoreFixture {
 
     enum Ending {
         COMMIT,
@@ -46,7 +48,7 @@ public abstract class UnknownManagerContract extends StoreFixture {
     private TransactionHost jta;
     private ConfigurableApplicationContext context;
 
-    @BeforeAll
+    @BeforeParameterizedClassInvocation
     void startApplication() throws SQLException {
         Jdbc.query(database.pool, "create table shop_order (id int primary key)");
         host = new TransactionHost(Kind.JDBC, database.url);
@@ -59,7 +61,7 @@ public abstract class UnknownManagerContract extends StoreFixture {
         Jdbc.query(database.pool, "delete from shop_order");
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     void stopApplication() {
         context.close();
         host.close();

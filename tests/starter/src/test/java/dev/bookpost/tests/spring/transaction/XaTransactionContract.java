@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.atomikos.datasource.xa.XID;
+import dev.bookpost.tests.jdbc.OnDatabases;
 import dev.bookpost.tests.store.StoreFixture;
 import java.sql.Connection;
 import java.util.UUID;
@@ -20,7 +21,8 @@ import org.springframework.boot.jdbc.DatabaseDriver;
 
 /** The library in an XA transaction of the driver itself, with no transaction manager or pool in between. */
 @Tag("slow")
-public abstract class XaTransactionContract extends StoreFixture {
+@OnDatabases
+class XaTransactionContract extends StoreFixture {
 
     /** Several drivers leave auto-commit on during an XA transaction. */
     @ParameterizedTest

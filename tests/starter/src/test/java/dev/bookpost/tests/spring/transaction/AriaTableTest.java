@@ -1,14 +1,12 @@
-package dev.bookpost.tests.spring.databases;
+package dev.bookpost.tests.spring.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.tests.jdbc.Dbms;
 import dev.bookpost.tests.jdbc.Jdbc;
-import dev.bookpost.tests.jdbc.MysqlServer;
 import dev.bookpost.tests.outbox.FakeGateway;
-import dev.bookpost.tests.spring.transaction.PublicMethods;
-import dev.bookpost.tests.spring.transaction.TransactionHost;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,17 +15,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.transaction.support.TransactionTemplate;
 
+/** MariaDB's storage engine Aria has no savepoints. */
 @Tag("slow")
-class StarterOnMariaDbTest extends StarterOnMysqlServers {
-
-    @Override
-    MysqlServer.Product product() {
-        return MysqlServer.Product.MARIADB;
-    }
+class AriaTableTest {
 
     @Test
     void a_transaction_that_has_read_an_aria_table_can_send_without_a_savepoint() throws SQLException {
-        try (TransactionHost host = new TransactionHost(TransactionHost.Kind.JDBC, server().createDatabase());
+        try (TransactionHost host = new TransactionHost(TransactionHost.Kind.JDBC, Dbms.MARIADB.createDatabase());
                 ConfigurableApplicationContext context = host.start(new FakeGateway())) {
             JdbcTemplate jdbc = new JdbcTemplate(host.pool);
             jdbc.execute("create table country (id int) engine = Aria");
