@@ -99,5 +99,7 @@ class MoveDecisionTest {
         MoveDecision decision = yoga.decide("TUESDAY 12:00", "FRIDAY 12:00", "TUESDAY 13:00", "TUESDAY 14:00");
 
         assertThat(pairs(decision.whileMoving(Set.of(at(NOON), at(ONE))))).containsExactly(NOON + " > Tue 2 Mar 14:00");
+        assertThat(pairs(decision.afterMoving(List.of(bookingAt(NOON), bookingAt(ONE)), Set.of())))
+                .contains(NOON + " > Tue 2 Mar 14:00");
     }
 }

@@ -21,7 +21,8 @@ public final class PackagedContracts {
 
     /** These add no query. */
     private static final String OTHER_CONTRACTS =
-            ".*[.](Pools|SpareConnections|Firewall|Starter|StarterSchema|MigrationScript|FailedMigration)Contract";
+            ".*([.](Pools|SpareConnections|Firewall|Starter|StarterSchema|FailedMigration)Contract"
+                    + "|MigrationScript(Contract|Test)|(Wording|Forms)Test|InPostgresMode)#.*";
 
     private PackagedContracts() {}
 
@@ -55,8 +56,9 @@ public final class PackagedContracts {
                 "--details=summary",
                 "--disable-ansi-colors",
                 "--exclude-tag=databases",
-                "--include-classname=.*Contract",
-                "--exclude-classname=" + OTHER_CONTRACTS));
+                "--include-tag=on-databases",
+                "--include-classname=.*(Test|Contract)([$].*)?",
+                "--exclude-methodname=" + OTHER_CONTRACTS));
         command.add(selector);
         Path log = folder.resolve("output.txt");
         ProcessBuilder builder =

@@ -17,20 +17,20 @@ class PackagedProvidersTest {
 
     @Test
     void on_h2() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, Dbms.H2);
+        PackagedContracts.assertPasses(folder, Dbms.H2, "providers.ProviderContract");
     }
 
     @Test
     @Tag("full")
     @Tag("databases")
     void on_mariadb() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, Dbms.MARIADB);
+        PackagedContracts.assertPasses(folder, Dbms.MARIADB, "providers.ProviderContract");
     }
 
     @Test
     @Tag("full")
     @Tag("mysql")
     void on_mysql() throws IOException, InterruptedException {
-        PackagedContracts.assertPass(folder, Dbms.MYSQL);
+        PackagedContracts.assertPasses(folder, Dbms.MYSQL, "providers.ProviderContract");
     }
 }

@@ -24,6 +24,8 @@ import dev.bookpost.tests.outbox.OutboxContract;
 import jakarta.mail.Message;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -42,6 +44,7 @@ import org.jooq.impl.DSL;
 import org.jooq.tools.jdbc.JDBCUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -421,5 +424,10 @@ class GuestContract extends StoreFixture {
         } finally {
             dbms.server().query("drop user " + accounts);
         }
+    }
+
+    @Test
+    void the_packaged_library_migrates_and_sends_without_a_warning(@TempDir Path folder) throws IOException {
+        Workers.assertRunsQuietly(dbms.createDatabase(), folder);
     }
 }

@@ -1,6 +1,7 @@
 package dev.bookpost.tests.jdbc;
 
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
  *
  * <p>The run on MariaDB counts as {@code slow}, and the one on MySQL is in the part {@code mysql}. See {@link DatabasesOfRun}.
  */
+@Inherited
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedClass(name = "{0}", allowZeroInvocations = true)

@@ -16,7 +16,8 @@ public final class Tables {
 
     /**
      * Deletes what {@code truncate ... cascade} would, and likewise fires no trigger. Truncating creates new files for each table and index,
-     * and makes every connection plan its statements again, which costs more than a small test.
+     * and makes every connection plan its statements again, which costs more than a small test. This locks no table, so no other
+     * transaction may be writing.
      */
     public static void empty(DSLContext db, String... tables) {
         String deletes = db.fetch(WITH_REFERRING_TABLES, (Object) tables).stream()

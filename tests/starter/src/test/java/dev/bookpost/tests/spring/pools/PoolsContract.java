@@ -80,7 +80,7 @@ class PoolsContract {
     @ParameterizedTest
     @EnumSource
     void emails_are_sent_from_any_transaction_and_from_a_full_pool_whose_settings_stay(Kind kind) throws SQLException {
-        try (TestPool pool = open(kind, dbms.createLibraryDatabase())) {
+        try (TestPool pool = open(kind, dbms.createDatabase())) {
             Set<String> connectionsBefore = settingsOfConnections(pool.source());
             List<?> before = pool.settings().get();
 

@@ -75,6 +75,11 @@ class ReadOnlyPoolsContract {
         return server == null ? dbms.createLibraryDatabase() : server.createDatabase();
     }
 
+    /** The start then migrates it through the pool. */
+    private String createEmptyDatabase() {
+        return server == null ? dbms.createDatabase() : server.createDatabase();
+    }
+
     /** Applies to the sessions that begin afterwards. */
     private void setReadOnly(String url, boolean isReadOnly) {
         if (dbms == Dbms.POSTGRESQL) {
@@ -127,11 +132,16 @@ class ReadOnlyPoolsContract {
     /** An application that has queued one email, and has not begun to send. */
     private final class Application implements AutoCloseable {
         private final FakeGateway gateway = new FakeGateway();
-        private final String url = createDatabase();
+        private final String url;
         private final TestPool pool;
         private final ConfigurableApplicationContext context;
 
         Application(Pool kind) {
+            this(kind, createDatabase());
+        }
+
+        Application(Pool kind, String url) {
+            this.url = url;
             pool = kind.open(url);
             context = StarterContract.run(
                     pool.source(),
@@ -190,7 +200,7 @@ class ReadOnlyPoolsContract {
     @ParameterizedTest
     @MethodSource({"pools", "wrappedPools"})
     void sending_resumes_and_the_application_is_lent_no_dead_connection(Pool kind) throws SQLException {
-        try (Application application = new Application(kind)) {
+        try (Application application = new Application(kind, createEmptyDatabase())) {
             fillPoolWhileReadOnly(application);
 
             application.startSending();
