@@ -6,8 +6,6 @@ import dev.bookpost.domain.studio.booking.Occupancy.Taken;
 import dev.bookpost.domain.studio.hours.DayRange;
 import dev.bookpost.domain.studio.hours.OpeningHours;
 import dev.bookpost.domain.studio.hours.TimeRules;
-import dev.bookpost.domain.studio.profile.Studio;
-import dev.bookpost.domain.studio.text.Localized;
 import dev.bookpost.domain.studio.time.Slot;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,8 +79,6 @@ class CapacityPropertyTest {
     }
 
     private static Resource resource(int capacity, int breakHours) {
-        Localized none = Localized.NONE;
-        Studio studio = new Studio(none, none, none, "", null, ZoneOffset.UTC, List.of(), Studio.Brand.USUAL);
         TimeRules rules = new TimeRules(
                 ZoneOffset.UTC,
                 new OpeningHours(Map.of()),
@@ -94,21 +90,6 @@ class CapacityPropertyTest {
                 0,
                 30,
                 false);
-        return new Resource(
-                new UUID(0, 0),
-                studio,
-                none,
-                none,
-                none,
-                none,
-                capacity,
-                0,
-                Resource.Approval.AUTOMATIC,
-                Duration.ZERO,
-                Duration.ZERO,
-                false,
-                0,
-                rules,
-                Requirements.NONE);
+        return TestResources.of(capacity, rules);
     }
 }

@@ -1,18 +1,15 @@
 package dev.bookpost.domain.studio.heldseats;
 
-import dev.bookpost.domain.studio.booking.Requirements;
 import dev.bookpost.domain.studio.booking.Resource;
 import dev.bookpost.domain.studio.booking.SharedSchedule;
+import dev.bookpost.domain.studio.booking.TestResources;
 import dev.bookpost.domain.studio.hours.Closure;
 import dev.bookpost.domain.studio.hours.DayRange;
 import dev.bookpost.domain.studio.hours.OpeningHours;
 import dev.bookpost.domain.studio.hours.TimeRules;
-import dev.bookpost.domain.studio.profile.Studio;
-import dev.bookpost.domain.studio.text.Localized;
 import dev.bookpost.domain.studio.time.Slot;
 import dev.bookpost.domain.studio.timetable.ScheduleRepository.Successor;
 import dev.bookpost.domain.studio.timetable.WeeklyTime;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -23,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -96,23 +92,7 @@ final class TestClass {
     }
 
     static Resource resource(TimeRules rules) {
-        Localized none = Localized.NONE;
-        return new Resource(
-                new UUID(0, 0),
-                new Studio(none, none, none, "", null, ZoneOffset.UTC, List.of(), Studio.Brand.USUAL),
-                none,
-                none,
-                none,
-                none,
-                2,
-                0,
-                Resource.Approval.AUTOMATIC,
-                Duration.ZERO,
-                Duration.ZERO,
-                false,
-                0,
-                rules,
-                Requirements.NONE);
+        return TestResources.of(2, rules);
     }
 
     Slot session(String start) {
